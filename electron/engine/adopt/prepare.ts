@@ -3,19 +3,18 @@ import { isMaster } from '../../../shared/adopt/observed.ts';
 import { sortTopologically } from '../../../shared/operations/planner/topological.ts';
 import type { AnyRequest, RequestOf, RunOperation } from '../../../shared/operations/requests.ts';
 import type { AdoptedOperation } from '../../../shared/operations/adopted/requests.ts';
-import { changeList } from '../../../shared/operations/summary.ts';
 import { continuesAny } from '../../../shared/operations/unfinished/rules.ts';
 import type { Step } from '../../../shared/plan/plan.ts';
 import { type TaskResource } from '../../../shared/plan/resources/task.ts';
 import { step } from '../../../shared/plan/step-draft.ts';
 import { warning } from '../../../shared/preflight/check.ts';
 import { type Problem, problem, ProblemError, throwAll } from '../../../shared/problems/problem.ts';
-import { noBundle } from '../bundle/no-bundle.ts';
 import { runQueries } from '../operations/cluster-operation.ts';
-import { createContextFactory, diffPlan, listChangingSteps, type RunWithoutSpec } from '../operations/deployment.ts';
-import type { PreparedRun, RunContext } from '../operations/prepared-run.ts';
+import { listChangingSteps, type RunWithoutSpec } from '../operations/deployment.ts';
+import { type PreparedRun, type RunContext, withSummary } from '../operations/prepared-run.ts';
 import { RecordStore } from '../operations/record-store.ts';
 import { listRefusals } from '../operations/unfinished.ts';
+import { diffWithoutSpec } from '../operations/without-spec.ts';
 import type { ResourceHandlers } from '../resources/context.ts';
 import { maskProblem } from '../workspace/journal/mask.ts';
 import { planBackup } from './backup.ts';
@@ -55,10 +54,6 @@ const findPlanner = <K extends RunOperation>(request: RequestOf<K>): Planner<K> 
 
 /** A cluster of any size answers a planner's query in this time. */
 const querySeconds = 60;
-
-const noMaterial = (): never => {
-  throw new Error('an adopted cluster has no bundle, and its keys stay on its hosts');
-};
 
 const toSteps = (drafts: readonly AdoptedStep[]): Step[] => sortTopologically(drafts.map((draft) => step(draft, 0)));
 
@@ -126,19 +121,19 @@ export async function prepareAdopted(
   const { refused = [], warnings = [], leftOut = [], notices = [], extension, saveBackup, afterRelease } = planned;
   throwAll(refused);
 
-  stage('compare');
-  const { uid, name } = workspace.cluster;
-  const baseContextOf = createContextFactory({ fleet, bundle: noBundle }, uid, { pki: noMaterial }, saveBackup);
-  const contextOf: RunWithoutSpec['contextOf'] = (...args) => ({ ...baseContextOf(...args), handlers });
-  const plan = { cluster: name, kubernetes: assessment.kubernetes[0] ?? '', steps: toSteps(planned.steps) };
-  const diffs = await diffPlan(plan, contextOf, signal);
-  const changes = listChangingSteps({ plan, diffs });
+  const run = await diffWithoutSpec(
+    runContext,
+    {
+      fleet,
+      steps: toSteps(planned.steps),
+      kubernetes: assessment.kubernetes[0] ?? '',
+      extension: { ...extension, handlers: { ...extension?.handlers, ...handlers } },
+      saveBackup,
+    },
+    signal,
+  );
   const deployment: RunWithoutSpec = {
-    workspace,
-    fleet,
-    plan,
-    diffs,
-    contextOf,
+    ...run,
     cleanup: planned.cleanup ?? [],
     isAllAtOnce: planned.isAllAtOnce === true,
     describeImpact: planned.describeImpact,
@@ -147,29 +142,21 @@ export async function prepareAdopted(
       check: 'adopt',
       ...warning(maskProblem(cause, runContext.maskSecrets)),
     })),
-    extension: {
-      handlers: { ...extension?.handlers, ...handlers },
-      stop: () => extension?.stop?.(),
-      verdict: (result) => extension?.verdict?.(result) ?? result,
-    },
     createRecorder: (options) => {
       const store = new RecordStore(deployment, { ...options, request: planned.request ?? request }, record, startedAt);
       return recordAdopted(workspace, connection, store);
     },
     saveUntestedBackup: async (result, abort) =>
-      saveBackup ? saveUntestedBackup(plan.steps, result, fleet.nodes, saveBackup, abort) : [],
-    finish: () => Promise.resolve(),
+      saveBackup ? saveUntestedBackup(run.plan.steps, result, fleet.nodes, saveBackup, abort) : [],
     findNotices: () =>
       Promise.resolve([...new Map([...leftOut, ...foundLater].map((one) => [JSON.stringify(one), one])).values()]),
   };
   const notes = notices.map((notice) => noticeTexts[notice]);
   return {
-    deployment,
-    notes,
+    ...withSummary(deployment, notes),
     leftOut,
     ...(afterRelease && { afterSuccess: afterRelease }),
     // a run that was killed after its last change only has to be taken off the list
-    start: changes.length > 0 ? 'if-confirmed' : isResumed ? 'immediately' : 'never',
-    summary: (language) => [...changeList(changes, language), ...notes.map((note) => note[language])],
+    start: listChangingSteps(run).length > 0 ? 'if-confirmed' : isResumed ? 'immediately' : 'never',
   };
 }

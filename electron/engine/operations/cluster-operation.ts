@@ -14,7 +14,6 @@ import {
 import { acceptedFor, unacceptedBlockers } from '../../../shared/preflight/accept.ts';
 import type { Acceptance } from '../../../shared/spec/draft/draft.ts';
 import { needsBundle } from '../../../shared/operations/bundle-fields.ts';
-import { changeList } from '../../../shared/operations/summary.ts';
 import { snapshotCleanup } from '../../../shared/operations/planner/snapshot/steps.ts';
 import { backupFirst } from '../../../shared/operations/planner/snapshot/backup-first.ts';
 import { type AnyRequest, type OperationRequest, buildRunName, clusterOperationOf } from '../../../shared/operations/requests.ts';
@@ -48,7 +47,7 @@ import { type RecordTransition, refuseUnsafeRecordChange } from './current-recor
 import { checkCluster } from '../cluster/status.ts';
 import { healthWarnings, isAlreadyReported } from './health.ts';
 import { listDeletionWarnings } from './deletions.ts';
-import type { PrepareContext, PreparedRun } from './prepared-run.ts';
+import { type PrepareContext, type PreparedRun, withSummary } from './prepared-run.ts';
 import { withEndpointHosts } from '../../../shared/spec/endpoint-hosts.ts';
 import { probeEndpointHosts } from '../cluster/endpoint-hosts.ts';
 import { type HostQuery, type QueryResultLookup, indexQueryResults } from '../../../shared/operations/queries.ts';
@@ -234,14 +233,7 @@ export async function prepareClusterOperation<Request extends AnyRequest, Planne
       ...warnings.map((cause): Finding => ({ check: request.operation, ...warning(cause) })),
     ],
   };
-  const notes = intent.notes?.(Date.now()) ?? [];
-  return {
-    intent: planned,
-    deployment,
-    start: 'if-confirmed',
-    notes,
-    summary: (language) => [...notes.map((note) => note[language]), ...changeList(listChangingSteps(deployment), language)],
-  };
+  return { ...withSummary(deployment, intent.notes?.(Date.now()) ?? []), intent: planned, start: 'if-confirmed' };
 }
 
 async function listJoiningNodes(workspace: PrepareContext['workspace']): Promise<NodeIdentity[]> {

@@ -47,9 +47,9 @@ export type PreparationStage = 'survey' | 'check' | 'plan' | 'compare';
 export interface RunExtension {
   readonly handlers: ResourceHandlers;
   /** Decides the run's result after its last step, before the clean-up. */
-  readonly verdict: (result: RunResult) => RunResult;
+  readonly verdict?: (result: RunResult) => RunResult;
   /** Called at the end, however the run has ended. */
-  readonly stop: () => void;
+  readonly stop?: () => void;
 }
 
 /** A run that was planned and diffed against the hosts, but not started. */
@@ -67,7 +67,7 @@ export interface PlannedRun extends Pick<DeploymentOptions, 'workspace' | 'fleet
   /** Saves an untested backup after a failure or cancellation, before the clean-up steps. Returns problems to report. */
   readonly saveUntestedBackup?: (result: RunResult, signal: AbortSignal) => Promise<Problem[]>;
   /** The final work on the operator's machine, while the run still holds the leases. @throws {ProblemError} */
-  readonly finish: (signal: AbortSignal) => Promise<void>;
+  readonly finish?: (signal: AbortSignal) => Promise<void>;
   /** Collects notices for the operator after a success. They are reported as the `problems` of the run's result. */
   readonly findNotices?: (signal: AbortSignal) => Promise<readonly Problem[]>;
   readonly contextOf: (host: string, emit: (event: ResourceEvent) => void, signal: AbortSignal) => ResourceContext;
@@ -139,11 +139,11 @@ export interface RunRecorder {
   /** Called once the run has a journal. */
   readonly begin?: (signal: AbortSignal) => Promise<void>;
   /** Called when a lost host's lease was taken again. Another copy of the workspace may have held it in the meantime. */
-  readonly afterReconnect: (node: Node, signal: AbortSignal) => Promise<void>;
+  readonly afterReconnect?: (node: Node, signal: AbortSignal) => Promise<void>;
   readonly beforeStep: (step: Step, signal: AbortSignal) => Promise<void>;
   readonly afterStep?: (step: Step, signal: AbortSignal) => Promise<void>;
   /** Records a success. @returns problems that do not undo it */
-  readonly commit: (result: RunResult, signal: AbortSignal) => Promise<Problem[]>;
+  readonly commit?: (result: RunResult, signal: AbortSignal) => Promise<Problem[]>;
   /** What to say after a failure or a cancellation, besides its cause. */
   readonly adviseAfterFailure?: () => Problem[] | Promise<Problem[]>;
   /** Called under the leases, however the run has ended. */

@@ -105,7 +105,7 @@ export async function executePlan(deployment: AnyRun, options: ExecutionOptions,
     const node = fleet.nodes.get(host);
     if (node === undefined) return;
     await (needsLease ? acquireLease(node, abort) : node.request([queryHostLease()], abort));
-    if (needsLease) await recorder.afterReconnect(node, abort);
+    if (needsLease) await recorder.afterReconnect?.(node, abort);
   };
   const reconnector = new Reconnector(reconnect, (host) => fleet.nodes.has(host), options.reconnectPolicy);
   let distributor: BlobDistributor | undefined;
@@ -146,14 +146,14 @@ export async function executePlan(deployment: AnyRun, options: ExecutionOptions,
     if (stepsPastWindow.length > 0)
       result = { ...result, problems: [...result.problems, problem('run.window-over', { steps: stepsPastWindow })] };
     // an operation's extension may override the result
-    if (extension) result = extension.verdict(result);
+    result = extension?.verdict?.(result) ?? result;
     if (result.outcome === 'success') {
       const ended = await reconnector
         .runWithRetry(
           async () => {
-            await deployment.finish(runSignal);
+            await deployment.finish?.(runSignal);
             const notices = (await deployment.findNotices?.(runSignal)) ?? [];
-            return { problems: [...(await recorder.commit(result, runSignal)), ...notices] };
+            return { problems: [...((await recorder.commit?.(result, runSignal)) ?? []), ...notices] };
           },
           () => undefined,
           runSignal,
@@ -202,7 +202,7 @@ export async function executePlan(deployment: AnyRun, options: ExecutionOptions,
     return result;
   } finally {
     monitor?.stop();
-    extension?.stop();
+    extension?.stop?.();
     await distributor?.close();
     if (needsLease) await releaseLeases();
     await journal.close();

@@ -1,13 +1,14 @@
 import type { Finding } from '../../../shared/preflight/check.ts';
 import type { Acceptance } from '../../../shared/spec/draft/draft.ts';
 import type { Language, LocalizedText } from '../../../shared/model/language.ts';
+import { changeList } from '../../../shared/operations/summary.ts';
 import type { Problem } from '../../../shared/problems/problem.ts';
 import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
 import type { Bundle } from '../bundle/bundle.ts';
 import type { ConnectOptions, Fleet } from '../hosts/fleet.ts';
 import type { ConnectionContext } from '../hosts/connection-context.ts';
 import type { Workspace } from '../workspace/workspace.ts';
-import type { AnyRun, Deployment, PreparationStage, RunWithoutSpec } from './deployment.ts';
+import { type AnyRun, type Deployment, listChangingSteps, type PreparationStage, type RunWithoutSpec } from './deployment.ts';
 import type { AnyRequest } from '../../../shared/operations/requests.ts';
 
 /** The context in which an operation is planned. */
@@ -62,6 +63,16 @@ export interface PreparedRun<Run extends AnyRun = Deployment> {
    */
   readonly afterSuccess?: (run: { readonly wasNoOp: boolean }) => Promise<void>;
 }
+
+/** A run with its usual summary: the notes, and then each step that makes a change. */
+export const withSummary = <Run extends AnyRun>(
+  deployment: Run,
+  notes: readonly LocalizedText[],
+): Pick<PreparedRun<Run>, 'deployment' | 'notes' | 'summary'> => ({
+  deployment,
+  notes,
+  summary: (language) => [...notes.map((note) => note[language]), ...changeList(listChangingSteps(deployment), language)],
+});
 
 /** Plans an operation. @throws {ProblemError} if it is refused */
 export type Prepare<Request, Run extends AnyRun = Deployment> = (

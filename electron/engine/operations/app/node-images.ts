@@ -131,7 +131,7 @@ async function withImageSteps(
       ...deployment,
       plan: { ...plan, steps: sortTopologically([...steps, ...added]) },
       diffs: new Map([...deployment.diffs, ...(await diffPlan({ ...plan, steps: added }, contextOf, signal))]),
-      extension: { verdict: (result) => result, stop: () => undefined, ...extension, handlers },
+      extension: { ...extension, handlers },
       findNotices,
     },
   };

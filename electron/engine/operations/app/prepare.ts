@@ -9,7 +9,6 @@ import { goBack } from '../../../../shared/operations/app/steps.ts';
 import type { AppTask } from '../../../../shared/operations/app/tasks.ts';
 import { maxMonitoredServices } from '../../../../shared/operations/monitor-fields.ts';
 import type { Probe } from '../../../../shared/operations/run/availability.ts';
-import { changeList } from '../../../../shared/operations/summary.ts';
 import type { Step } from '../../../../shared/plan/plan.ts';
 import type { TaskResource } from '../../../../shared/plan/resources/task.ts';
 import { step } from '../../../../shared/plan/step-draft.ts';
@@ -26,8 +25,9 @@ import type { Blobs, ResourceHandlers } from '../../resources/context.ts';
 import { kindOf } from '../../resources/kind-of.ts';
 import { queryNamespaces } from '../../resources/release-pods.ts';
 import { concurrently } from '../../util/concurrently.ts';
-import { createContextFactory, diffPlan, listChangingSteps, type PlannedRun, type RunWithoutSpec } from '../deployment.ts';
-import type { PreparedRun, RunContext } from '../prepared-run.ts';
+import { listChangingSteps, type PlannedRun, type RunWithoutSpec } from '../deployment.ts';
+import { type PreparedRun, type RunContext, withSummary } from '../prepared-run.ts';
+import { diffWithoutSpec } from '../without-spec.ts';
 import { lendHelm } from './bring-helm.ts';
 import { type Planning, planRelease, planUninstall, planWayBack } from './change.ts';
 import { findLackOfSpace } from './disk-space.ts';
@@ -44,10 +44,6 @@ export interface AppCluster extends AppHosts {
     signal: AbortSignal,
   ) => Promise<BlobDistributor | undefined>;
 }
-
-const noKeys = (): never => {
-  throw new Error('an application needs no key of the cluster');
-};
 
 /** Opens the request's release, which stays open for the run. @throws {ProblemError} `release.*`, `bundle.*` */
 async function openRequested(request: AppRequest, context: RunContext, signal: AbortSignal) {
@@ -157,7 +153,6 @@ export async function prepareApp(
   const { review, warnings = [], cleanup = [], unsaved = {} } = change;
   const probes = review ? listProbes(items, review, named) : [];
 
-  stage('compare');
   const oldPods = new Set(workloads.flatMap(({ pods }) => pods.map(({ metadata }) => metadata.uid)));
   const handlers: ResourceHandlers = {
     task: async (resource, taskContext) => {
@@ -166,15 +161,13 @@ export async function prepareApp(
     },
   };
   const blobs = clusterBlobs({ manifests: [...(release ? [release.manifest] : []), ...versions], file: release, held }, signal);
-  const baseContextOf = createContextFactory({ fleet, bundle: blobs }, workspace.cluster.uid, { pki: noKeys });
-  const contextOf: RunWithoutSpec['contextOf'] = (...args) => ({ ...baseContextOf(...args), handlers });
   const kubernetes = survey.kubernetesNodes[0]?.status.nodeInfo.kubeletVersion.replace(/^v/, '') ?? '';
-  const plan = { cluster: workspace.cluster.name, kubernetes, steps: change.steps.map((draft) => step(draft, 0)) };
-  const diffs = await diffPlan(plan, contextOf, signal);
-  const changes = listChangingSteps({ plan, diffs });
+  const planned = change.steps.map((draft) => step(draft, 0));
+  const run = await diffWithoutSpec(context, { fleet, steps: planned, kubernetes, extension: { handlers }, blobs }, signal);
+  const changes = listChangingSteps(run);
   const blobsFor = (steps: readonly Step[]): string[] =>
     steps
-      .flatMap(({ id }) => diffs.get(id) ?? [])
+      .flatMap(({ id }) => run.diffs.get(id) ?? [])
       .flatMap(({ resource, detail }) => kindOf(resource).blobs?.(resource, detail) ?? []);
   const lackOfSpace = await concurrently(nodes, 32, ({ name, node }) => {
     const lacking = new Set(blobsFor(changes.filter(({ host }) => host === name))).difference(held.get(node) ?? new Set());
@@ -192,22 +185,17 @@ export async function prepareApp(
       throw new ProblemError(problem('app.changed-meanwhile', { name: state.name }));
   };
   const deployment: RunWithoutSpec = {
-    workspace,
-    fleet,
-    plan,
-    diffs,
-    contextOf,
+    ...run,
     cleanup,
     masters: cluster.hosts.flatMap((host) => (host.master && fleet.nodes.has(host.name) ? [host.name] : [])),
     warnings: [...findings, ...warnings.map((cause): Finding => ({ check: request.operation, ...warning(cause) }))],
     describeImpact: review && (({ typicalSeconds }) => describeAppImpact(review, typicalSeconds)),
-    extension: { handlers, verdict: (result) => result, stop: () => undefined },
     services: {
       verifyBlobs: async (abort) => {
         const needed = blobsFor(changes);
         if (release && needed.length > 0) await verifyRelease(release, { needed, signal: abort });
       },
-      startBlobTransfer: async (abort) => cluster.relay?.({ plan, diffs }, blobs, abort),
+      startBlobTransfer: async (abort) => cluster.relay?.(run, blobs, abort),
       startMonitor: () => {
         const monitoring = {
           probes,
@@ -222,9 +210,7 @@ export async function prepareApp(
     createRecorder: () => ({
       leaseOwner: changes.length > 0 ? workspace.cluster.uid : undefined,
       admit: refuseIfChanged,
-      afterReconnect: () => Promise.resolve(),
       beforeStep: ({ phase }) => Promise.resolve(void (progress.hasBegun ||= phase === 'application')),
-      commit: () => Promise.resolve([]),
       adviseAfterFailure: async () =>
         progress.hasBegun
           ? describeOutcome(
@@ -234,12 +220,9 @@ export async function prepareApp(
             )
           : [],
     }),
-    finish: () => Promise.resolve(),
   };
-  const notes = review ? describeReview(review) : [];
   return {
-    deployment,
-    notes,
+    ...withSummary(deployment, review ? describeReview(review) : []),
     start: changes.length > 0 ? 'if-confirmed' : 'immediately',
     storesSecrets: Object.keys(unsaved).length > 0,
     beforeStart: async () => {
@@ -247,6 +230,5 @@ export async function prepareApp(
       // before the cluster gets a generated password
       if (Object.keys(unsaved).length > 0) await workspace.vault.setAll(unsaved);
     },
-    summary: (language) => [...notes.map((note) => note[language]), ...changeList(changes, language)],
   };
 }

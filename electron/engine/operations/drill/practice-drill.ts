@@ -19,6 +19,4 @@ export const practiceDrill = (setup: DrillSetup, nodes: Nodes): RunExtension => 
       throwAll(evaluateFault(result));
     },
   },
-  verdict: (result) => result,
-  stop: () => undefined,
 });

@@ -175,8 +175,6 @@ export const prepareMove: Prepare<MoveRequest> = async (request, context, signal
     },
     extension: {
       handlers: { 'newest-snapshot': copyNewestSnapshot(fleet, request.requestedAt, stored, chooseSnapshot) },
-      verdict: (result) => result,
-      stop: () => undefined,
     },
     finish: async () => {
       await updateExports(workspace, spec, plan);

@@ -186,7 +186,6 @@ export async function buildRepairDeployment(
     ],
     // hosts are expected to change in the meantime, and every step observes its host again
     confirm: () => saveClusterPki(workspace, pki, storedPki),
-    finish: () => Promise.resolve(),
     recordsMissingBaselines: true, // record a missing baseline even if the run changes nothing
     contextOf,
   };

@@ -33,7 +33,7 @@ export const prepareRestore: Prepare<RestoreRequest> = async (request, context, 
     deployment: {
       ...deployment,
       warnings: withoutSymptoms(deployment.warnings),
-      extension: { handlers: { 'newest-snapshot': copy }, verdict: (result) => result, stop: () => undefined },
+      extension: { handlers: { 'newest-snapshot': copy } },
       findNotices: async (abort) => [
         ...(mustReplace ? [await describeReplacement(workspace, excluded)] : []),
         ...(request.backup === undefined ? [] : await listLeftOutdated(deployment, recordTransition.atBegin, isInEtcd, abort)),
