@@ -1,4 +1,5 @@
 import { join } from 'node:path';
+import { buffer } from 'node:stream/consumers';
 import { withFrozenDefaults } from '../../../shared/cluster/frozen-defaults.ts';
 import type { Language } from '../../../shared/model/language.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
@@ -7,7 +8,7 @@ import { deliveryDocument } from '../reports/documents/delivery.ts';
 import { readTemplate } from '../reports/documents/custom-template.ts';
 import { buildWorkbook } from '../reports/documents/workbook.ts';
 import { writeClassic } from '../reports/export/classic.ts';
-import { buildExport, checkExportPassphrase, exportCluster, type ExportRequest } from '../reports/export/export.ts';
+import { checkExportPassphrase, exportCluster, type ExportRequest, openExport } from '../reports/export/export.ts';
 import { gatherReport } from '../reports/export/report.ts';
 import { writeExportFile } from '../reports/export/write-export-file.ts';
 import { writeDurably } from '../util/durable-file.ts';
@@ -67,11 +68,11 @@ export async function exportArchive(
 }
 
 /** The handover archive with the private keys, encrypted, for a download. No file is written. @throws {ProblemError} `export.*`, `vault.*` */
-export const buildKeyArchive = (
+export const buildKeyArchive = async (
   { workspace, spec }: Cluster,
   request: Pick<ExportRequest, 'health' | 'utcOffset'> & { readonly passphrase: string },
   signal: AbortSignal,
-): Promise<Uint8Array> => buildExport(workspace, spec, { ...request, keys: true }, signal);
+): Promise<Uint8Array> => buffer(await openExport(workspace, spec, { ...request, keys: true }, signal));
 
 export interface DocumentRequest extends Pick<ExportRequest, 'to' | 'health' | 'utcOffset'> {
   readonly template: string | undefined;

@@ -1,27 +1,29 @@
 import { randomBytes } from 'node:crypto';
-import { mkdir, open, readFile, rename, rm } from 'node:fs/promises';
+import { mkdir, open, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { z } from 'zod';
 import { supportedSchemaIfNewer } from '../../../shared/model/file-versions.ts';
 import { type Problem, problem, ProblemError } from '../../../shared/problems/problem.ts';
 
+export type FileContent = string | Uint8Array | AsyncIterable<Uint8Array>;
+
 /**
  * Replaces a file so that it always has either the old or the new content, even after a power cut, and the new content once the
  * promise resolves. The file has `mode` from its first byte on.
  * @throws {ProblemError} `workspace.unusable`
  */
-export async function writeDurably(path: string, data: string | Uint8Array, mode: number): Promise<void> {
+export async function writeDurably(path: string, data: FileContent, mode: number): Promise<void> {
   await replaceFile(path, data, mode).catch((error: unknown) => Promise.reject(unusablePathError(path, error)));
 }
 
 /** Like `writeDurably`, but with the file system's own errors: for files outside of a workspace. */
-export async function replaceFile(path: string, data: string | Uint8Array, mode: number): Promise<void> {
+export async function replaceFile(path: string, data: FileContent, mode: number): Promise<void> {
   const tempPath = `${path}.${randomBytes(6).toString('hex')}.tmp`;
   try {
     const file = await open(tempPath, 'wx', mode);
     try {
-      await file.writeFile(data);
+      await writeFile(file, data);
       // The umask may have removed bits.
       await file.chmod(mode);
       await file.sync();

@@ -88,6 +88,15 @@ export async function readRegularFile(path: string): Promise<Buffer | undefined>
   }
 }
 
+/** The content of an open file, which the caller closes. @throws {ProblemError} `workspace.unusable` */
+export async function* readChunks(path: string, file: FileHandle): AsyncGenerator<Uint8Array> {
+  try {
+    yield* file.createReadStream({ autoClose: false });
+  } catch (error) {
+    throw unusablePathError(path, error);
+  }
+}
+
 /**
  * The regular files below a directory, by relative paths with slashes; none if it is missing or a link. Node.js' own recursive
  * `readdir` follows links to directories.

@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto';
 import { join } from 'node:path';
+import { buffer } from 'node:stream/consumers';
 import { kubeadmLayout, type LayoutFile, cfsslLayout } from '../../../../shared/cluster/certificates/layouts.ts';
 import { pkiNames } from '../../../../shared/model/pki-names.ts';
 import { ProblemError } from '../../../../shared/problems/problem.ts';
@@ -10,19 +11,19 @@ import type { Report } from '../../../../shared/reports/report.ts';
 import { clusterFromSpec } from '../../../../shared/cluster/certificates/cluster-from-spec.ts';
 import { deliveryDocument } from '../documents/delivery.ts';
 import { buildShutdownInstructions } from '../documents/shutdown-instructions.ts';
-import { listRegularFiles, readRegularFile } from '../../util/owned-file.ts';
+import { listRegularFiles, openRegularFile, readChunks, readRegularFile } from '../../util/owned-file.ts';
 import type { Workspace } from '../../workspace/workspace.ts';
 import type { ClusterPki } from '../../secrets/pki/cluster-pki.ts';
 import { manualJoinIdentity } from '../../secrets/pki/identities.ts';
 import { joinCredential } from '../../secrets/pki/join-credential.ts';
 import { withServer } from '../../../../shared/model/text/kubeconfig.ts';
 import { pkcs12 } from './pkcs12.ts';
-import type { ArchiveFile } from './zip.ts';
+import type { ArchiveFile, StreamedFile } from './zip.ts';
 import { checksFileOf } from '../../workspace/journal/saved-checks.ts';
 import { evidenceFiles } from '../../../../shared/reports/records.ts';
 import { deferredInlineValues } from '../../../../shared/spec/free-form.ts';
 import { findInlineSecrets } from '../../../../shared/spec/inline-secrets.ts';
-import { withoutSecrets } from './without-secrets.ts';
+import { createBlanker } from './without-secrets.ts';
 
 /** The content of an export besides the workspace's own files. */
 export interface ExportInputs {
@@ -34,8 +35,37 @@ export interface ExportInputs {
   readonly passphrase: string | undefined;
 }
 
-/** Every file of an export, sorted by path. Contains no secrets unless `inputs.secrets` is given. */
-export async function collectExportFiles(workspace: Workspace, inputs: ExportInputs): Promise<ArchiveFile[]> {
+/** Every file of an export. Contains no secrets unless `inputs.secrets` is given. */
+export async function* streamExportFiles(workspace: Workspace, inputs: ExportInputs): AsyncGenerator<StreamedFile> {
+  const blanker = inputs.secrets === undefined ? await createBlanker(workspace, inputs.spec) : undefined;
+  const sums: string[] = [];
+  async function* withSum(path: string, content: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+    const hash = createHash('sha256');
+    for await (const chunk of content) {
+      hash.update(chunk);
+      yield chunk;
+    }
+    sums.push(`${hash.digest('hex')}  ${path}\n`);
+  }
+  for (const original of await collectSmallFiles(workspace, inputs)) {
+    const file = blanker?.file(original) ?? original;
+    sums.push(`${createHash('sha256').update(file.content).digest('hex')}  ${file.path}\n`);
+    yield file;
+  }
+  for await (const { path, content } of streamJournals(workspace))
+    yield { path, content: withSum(path, blanker?.journal(content) ?? content) };
+  yield textFile('SHA256SUMS', sums.join(''));
+}
+
+/** `streamExportFiles` in memory, for a workspace with few runs. */
+export const collectExportFiles = (workspace: Workspace, inputs: ExportInputs): Promise<ArchiveFile[]> =>
+  Array.fromAsync(streamExportFiles(workspace, inputs), async ({ path, content }) => ({
+    path,
+    content: content instanceof Uint8Array ? content : await buffer(content),
+  }));
+
+/** The files whose size does not grow with the workspace's history, sorted by path. */
+async function collectSmallFiles(workspace: Workspace, inputs: ExportInputs): Promise<ArchiveFile[]> {
   const { spec, report, certificates, secrets, passphrase } = inputs;
   const cluster = clusterFromSpec(spec);
   const etcdCfsslFiles = layoutFiles('etcd-pem', cfsslLayout(cluster), certificates, secrets);
@@ -48,7 +78,7 @@ export async function collectExportFiles(workspace: Workspace, inputs: ExportInp
     pkcs12: admin.some(({ path }) => path.endsWith('.p12')),
     classic: etcdCfsslFiles.length > 0,
   };
-  const all = [
+  return [
     textFile('README.en.md', readmeText(readme, 'en')),
     textFile('README.zh.md', readmeText(readme, 'zh')),
     ...reportFiles(report).map(([path, content]) => textFile(path, content)),
@@ -69,11 +99,7 @@ export async function collectExportFiles(workspace: Workspace, inputs: ExportInp
       : valueFiles({ ...certificates, ...secrets, ...(await manualJoinCredentials(spec, { certificates, secrets })) })),
     ...(secrets === undefined ? [] : inlineValueFiles(spec)),
     ...(await readFilesBelow(join(workspace.exports, 'hosts'), 'hosts')),
-    ...(await readJournals(workspace)),
   ].sort((a, b) => (a.path < b.path ? -1 : 1));
-  const files = secrets === undefined ? await withoutSecrets(workspace, spec, all) : all;
-  const sums = files.map(({ path, content }) => `${createHash('sha256').update(content).digest('hex')}  ${path}\n`);
-  return [...files, textFile('SHA256SUMS', sums.join(''))];
 }
 
 const textFile = (path: string, content: string): ArchiveFile => ({ path, content: Buffer.from(content) });
@@ -135,16 +161,20 @@ function adminFiles(
   ];
 }
 
-const readJournals = async (workspace: Workspace): Promise<ArchiveFile[]> => {
-  const read = (await workspace.runs()).map(async (run): Promise<ArchiveFile[]> => {
-    const content = await readRegularFile(workspace.journalOf(run));
-    if (content === undefined) return [];
-    const checks = await readRegularFile(checksFileOf(workspace, run));
-    const paths = evidenceFiles(run);
-    return [{ path: paths.journal, content }, ...(checks === undefined ? [] : [{ path: paths.checks, content: checks }])];
-  });
-  return (await Promise.all(read)).flat();
-};
+/** The journal and the preflight results of each run. A file stays open until the next one is asked for. */
+async function* streamJournals(workspace: Workspace): AsyncGenerator<{ path: string; content: AsyncIterable<Uint8Array> }> {
+  for (const run of await workspace.runs()) {
+    const { journal, checks } = evidenceFiles(run);
+    for (const [path, source] of [
+      [journal, workspace.journalOf(run)],
+      [checks, checksFileOf(workspace, run)],
+    ] as const) {
+      await using file = await openRegularFile(source);
+      if (file === undefined) break;
+      yield { path, content: readChunks(source, file) };
+    }
+  }
+}
 
 /** The regular files below a directory; links and missing files are left out. */
 async function readFilesBelow(directory: string, root: string): Promise<ArchiveFile[]> {

@@ -186,6 +186,16 @@ describe('an export', () => {
     await rm(dirname(workspace.journalOf(run)), { recursive: true });
   });
 
+  test('without keys blanks a key whose lines lie far apart in a long journal', async () => {
+    const run = await workspace.newRun();
+    const keyLines = ((await workspace.vault.get(pkiNames.kubernetesAuthority.key)) ?? '').trim().split('\n');
+    const event = (line: string): string => `${JSON.stringify({ line })}\n`;
+    await writeFile(workspace.journalOf(run), keyLines.map(event).join(event('other output').repeat(100)).repeat(50));
+    const files = await unzip((await runExport({ keys: false }, 'long.zip')).path);
+    expect(files.get(`journals/${run}.jsonl`)).toBe(event('********').repeat(50));
+    await rm(dirname(workspace.journalOf(run)), { recursive: true });
+  });
+
   test('reports damaged or missing certificates', async () => {
     const [name = ''] = (await readdir(workspace.pki)).filter((file) => /^pki\..*\.crt$/.test(file));
     const stored = await readFile(join(workspace.pki, name));

@@ -7,11 +7,11 @@ import { validateExportPassphrase } from '../../../../shared/model/passphrase.ts
 import { loadCertificates, loadClusterPki } from '../../cluster/material/cluster-material.ts';
 import { readEarlierExports } from '../../workspace/key-custody/earlier-exports.ts';
 import type { Workspace } from '../../workspace/workspace.ts';
-import { collectExportFiles } from './contents.ts';
+import { streamExportFiles } from './contents.ts';
 import { gatherReport } from './report.ts';
 import { validateAuthorityKeys } from '../../secrets/pki/authorities.ts';
 import { writeExportFile } from './write-export-file.ts';
-import { buildZip } from './zip.ts';
+import { type StreamedFile, streamZip } from './zip.ts';
 
 /** The options of an export. */
 export interface ExportRequest {
@@ -27,15 +27,19 @@ export interface ExportRequest {
   readonly utcOffset?: number | undefined;
 }
 
-/** Writes `buildExport`'s zip with mode 0600. @throws {ProblemError} `export.unwritable`, and as `buildExport` */
+/** Writes `openExport`'s zip with mode 0600. @throws {ProblemError} `export.unwritable`, and as `openExport` */
 export async function exportCluster(
   workspace: Workspace,
   spec: ClusterSpec,
   request: ExportRequest,
   signal: AbortSignal,
 ): Promise<{ readonly path: string; readonly size: number }> {
-  const archive = await buildExport(workspace, spec, request, signal);
-  const path = await writeExportFile(request.to, join(workspace.exports, `${spec.name}.zip`), archive);
+  const archive = await openExport(workspace, spec, request, signal);
+  const path = await writeExportFile(request.to, join(workspace.exports, `${spec.name}.zip`), archive).catch((error: unknown) => {
+    // a cancellation is no fault of the file
+    signal.throwIfAborted();
+    throw error;
+  });
   return { path, size: (await stat(path)).size };
 }
 
@@ -46,15 +50,15 @@ export function checkExportPassphrase(passphrase: string | undefined): void {
 }
 
 /**
- * All handover files as one zip. Contacts no host, and opens the vault only for private keys.
+ * All handover files as one zip, which is made while it is read. Contacts no host, and opens the vault only for private keys.
  * @throws {ProblemError} `export.passphrase`, `pki.authority-unusable`, `certificates.none`, `workspace.*`, `secrets.*`
  */
-export async function buildExport(
+export async function openExport(
   workspace: Workspace,
   spec: ClusterSpec,
   { keys, passphrase, health, utcOffset }: Omit<ExportRequest, 'to'>,
   signal: AbortSignal,
-): Promise<Uint8Array> {
+): Promise<AsyncIterable<Uint8Array>> {
   checkExportPassphrase(passphrase);
   const certificates = await loadCertificates(workspace);
   if (Object.keys(certificates).length === 0) throw new ProblemError(problem('certificates.none', { path: workspace.dir }));
@@ -62,6 +66,9 @@ export async function buildExport(
   const secrets = keys ? ((await loadClusterPki(workspace))?.secrets ?? {}) : undefined;
   if (secrets !== undefined)
     validateAuthorityKeys((names) => ({ certificate: certificates[names.certificate], key: secrets[names.key] }));
-  const files = await collectExportFiles(workspace, { spec, report, certificates, secrets, passphrase });
-  return buildZip([...files, ...(keys ? await readEarlierExports(workspace) : [])], passphrase, signal);
+  async function* files(): AsyncGenerator<StreamedFile> {
+    yield* streamExportFiles(workspace, { spec, report, certificates, secrets, passphrase });
+    if (keys) yield* await readEarlierExports(workspace);
+  }
+  return streamZip(files(), passphrase, signal);
 }

@@ -11,7 +11,7 @@ import { findLatestFullRun, isRepair, type Report } from '../../../../shared/rep
 import type { RunState } from '../../../../shared/operations/run/state.ts';
 import { openBundle } from '../../bundle/bundle.ts';
 import { summarizeCertificates } from '../../cluster/certificates/summaries.ts';
-import { readOwnedJson, readRegularFile } from '../../util/owned-file.ts';
+import { openRegularFile, readChunks, readOwnedJson } from '../../util/owned-file.ts';
 import { loadCertificates } from '../../cluster/material/cluster-material.ts';
 import { latestDeployRequest } from '../../workspace/journal/run-request.ts';
 import { readKeyRecords } from '../../workspace/key-custody/records.ts';
@@ -95,10 +95,12 @@ export async function gatherReport(
   };
 }
 
-const hashFile = async (path: string): Promise<string> =>
-  createHash('sha256')
-    .update((await readRegularFile(path)) ?? '')
-    .digest('hex');
+async function hashFile(path: string): Promise<string> {
+  const hash = createHash('sha256');
+  await using file = await openRegularFile(path);
+  if (file) for await (const chunk of readChunks(path, file)) hash.update(chunk);
+  return hash.digest('hex');
+}
 
 /** The preflight results of the last run in which nodes joined, or else the latest: many checks skip existing nodes. */
 async function findPreflightResults(workspace: Workspace, runs: readonly RunState[]): Promise<Report['preflight']> {

@@ -7,19 +7,21 @@ import { mask, masked } from '../../workspace/journal/mask.ts';
 import type { Workspace } from '../../workspace/workspace.ts';
 import { Redactor } from '../support/redact.ts';
 import { redactPrivateKeys } from '../support/redact-patterns.ts';
+import { redactStream } from './redact-stream.ts';
 import type { ArchiveFile } from './zip.ts';
 import { formatContent } from '../../../../shared/model/content.ts';
 import { readRunRequest } from '../../workspace/journal/run-request.ts';
+
+export interface Blanker {
+  readonly file: (file: ArchiveFile) => ArchiveFile;
+  readonly journal: (content: AsyncIterable<Uint8Array>) => AsyncIterable<Uint8Array>;
+}
 
 /**
  * Blanks what the operator's own texts may bring into an export without keys: the values of charts and of `merge`, and private
  * keys in comments, hooks and manifests. Earlier releases have left such values in the hosts' files and in journals.
  */
-export async function withoutSecrets(
-  workspace: Workspace,
-  spec: ClusterSpec,
-  files: readonly ArchiveFile[],
-): Promise<ArchiveFile[]> {
+export async function createBlanker(workspace: Workspace, spec: ClusterSpec): Promise<Blanker> {
   const specs = [spec, ...(await readFormerSpecs(workspace))];
   const maskEvident = mask(await listInlineSecrets(workspace, ...specs));
   const blank = (path: string, text: string): string => {
@@ -28,11 +30,13 @@ export async function withoutSecrets(
     if (isContainerdConfig(hostPath)) return maskEvident(formatContent(deferContainerdValues(hostPath, text, specs)));
     return maskEvident(isFreeFormFile(hostPath) ? blankFreeFormLines(hostPath, text.split('\n'), masked).join('\n') : text);
   };
-  return files.map(({ path, content }) =>
-    /^(cluster\.yaml$|hosts\/|journals\/)/.test(path)
-      ? { path, content: Buffer.from(redactPrivateKeys(blank(path, new TextDecoder().decode(content)))) }
-      : { path, content },
-  );
+  return {
+    file: ({ path, content }) =>
+      /^(cluster\.yaml$|hosts\/)/.test(path)
+        ? { path, content: Buffer.from(redactPrivateKeys(blank(path, new TextDecoder().decode(content)))) }
+        : { path, content },
+    journal: (content) => redactStream(content, maskEvident),
+  };
 }
 
 async function readFormerSpecs(workspace: Workspace): Promise<ClusterSpec[]> {

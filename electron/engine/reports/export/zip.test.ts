@@ -1,9 +1,10 @@
 import { execFileSync, spawnSync } from 'node:child_process';
+import { randomBytes } from 'node:crypto';
 import { mkdtempSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { buildZip } from './zip.ts';
+import { buildZip, streamZip } from './zip.ts';
 
 const signal = new AbortController().signal;
 const files = [
@@ -34,6 +35,28 @@ describe('an archive', () => {
     const [one, two] = [await buildZip(plain, 'secret', signal), await buildZip(plain, 'secret', signal)];
     expect(Buffer.from(one).includes('0123456789')).toBe(false);
     expect(Buffer.from(one).equals(Buffer.from(two))).toBe(false);
+  });
+
+  test('reads a streamed file no faster than it is read itself', async () => {
+    let [read, written, lead] = [0, 0, 0];
+    async function* content(): AsyncGenerator<Uint8Array> {
+      for (; read < 8_000_000; read += 50_000) yield await Promise.resolve(randomBytes(50_000));
+    }
+    for await (const chunk of streamZip([{ path: 'large', content: content() }], undefined, signal)) {
+      lead = Math.max(lead, read - written);
+      written += chunk.length;
+    }
+    expect(written).toBeGreaterThan(8_000_000);
+    expect(lead).toBeLessThan(3_000_000);
+  });
+
+  test('fails with the error of a streamed file', async () => {
+    const failure = new Error('unreadable');
+    async function* content(): AsyncGenerator<Uint8Array> {
+      yield Buffer.from('the beginning');
+      await Promise.reject(failure);
+    }
+    await expect(buildZip([{ path: 'damaged', content: content() }], undefined, signal)).rejects.toBe(failure);
   });
 
   test('is not built after cancellation', async () => {

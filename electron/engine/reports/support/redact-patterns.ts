@@ -1,12 +1,15 @@
 import { type Mask, masked } from '../../workspace/journal/mask.ts';
 
+/** It spans lines: a journal has each line of a key in an event of its own. */
+export const privateKeyPattern =
+  /-----BEGIN [A-Z0-9 ]{0,30}PRIVATE KEY-----(?:(?:[^-]|-(?!-)){0,20000}-----END [A-Z0-9 ]{0,30}PRIVATE KEY-----|[^-]{0,20000})/g;
+/** No match of `privateKeyPattern` is longer. */
+export const maxPrivateKeyLength = 20_200;
+
 /** Replaces private keys, even truncated or encrypted ones, and base64 that holds one. */
 export const redactPrivateKeys: Mask = (text) =>
   text
-    .replace(
-      /-----BEGIN [A-Z0-9 ]{0,30}PRIVATE KEY-----(?:(?:[^-]|-(?!-)){0,20000}-----END [A-Z0-9 ]{0,30}PRIVATE KEY-----|[^-]{0,20000})/g,
-      masked,
-    )
+    .replace(privateKeyPattern, masked)
     .replace(/(?<![A-Za-z0-9+/])[A-Za-z0-9+/]{100,}={0,2}/g, (run) =>
       Buffer.from(run, 'base64').includes('PRIVATE KEY-----') ? masked : run,
     );
