@@ -25,7 +25,10 @@ export const withEmptyFunctions = (source: string): string =>
 /** Strips schema descriptions that only docs/spec.md and docs/json.md show: the UI loads all schemas with its first page. */
 const withoutReference = (path: string, source: string): string =>
   source
-    .replace(path.endsWith('cluster-spec.ts') ? settingText : componentSettingText, "about: { en: '', zh: '' }")
+    .replace(
+      /spec[\\/](cluster-spec\.ts$|sections[\\/])/.test(path) ? settingText : componentSettingText,
+      "about: { en: '', zh: '' }",
+    )
     .replace(fieldText, '');
 
 /**
