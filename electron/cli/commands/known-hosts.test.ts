@@ -1,10 +1,10 @@
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { afterEach, beforeEach, expect, test } from 'vitest';
 import { exampleSpec } from '../../../shared/spec/example.ts';
 import { createWorkspace } from '../../engine/workspace/workspace.ts';
-import { main } from '../main.ts';
+import { barque as runBarque } from '../command-line.fixture.ts';
 
 const key = 'AAAAC3NzaC1lZDI1NTE5AAAAIOMqqnkVzrm0SdG6UOoqKLsabgH5C9okWi0dh2l9GKJl';
 const fingerprint = 'SHA256:+DiY3wvvV6TuJJhbpZisF/zLDA0zPMSvHdkr4UvCOqU';
@@ -18,15 +18,8 @@ beforeEach(async () => {
 afterEach(() => rm(dir, { recursive: true }));
 
 async function barque(...argv: string[]) {
-  let out = '';
-  const onOut = vi.spyOn(process.stdout, 'write').mockImplementation((text) => ((out += String(text)), true));
-  const onErr = vi.spyOn(process.stderr, 'write').mockImplementation(() => true);
-  try {
-    return { exit: await main(['known-hosts', ...argv, '-w', workspaceDir], { LANG: 'C' }), out };
-  } finally {
-    onOut.mockRestore();
-    onErr.mockRestore();
-  }
+  const { exit, out } = await runBarque('known-hosts', ...argv, '-w', workspaceDir);
+  return { exit, out };
 }
 
 test('host keys can be imported, listed by host name, exported and removed', async () => {

@@ -1,23 +1,9 @@
 import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { openWorkspace, createWorkspace } from '../../engine/workspace/workspace.ts';
-import { main } from '../main.ts';
-
-/** Runs the command line; returns its output and its exit code. */
-async function barque(...argv: string[]) {
-  let out = '';
-  let err = '';
-  const onOut = vi.spyOn(process.stdout, 'write').mockImplementation((text) => ((out += String(text)), true));
-  const onErr = vi.spyOn(process.stderr, 'write').mockImplementation((text) => ((err += String(text)), true));
-  try {
-    return { exit: await main(argv, { LANG: 'C' }), out, err };
-  } finally {
-    onOut.mockRestore();
-    onErr.mockRestore();
-  }
-}
+import { barque } from '../command-line.fixture.ts';
 
 let dir = '';
 let workspaceDir = '';
