@@ -36,6 +36,5 @@ test('the host that Barque itself runs on is taken from --local, never from a va
   const open = async (...argv: string[]) =>
     await openSession(parseTestArguments('status', '-w', dir, ...argv), nonInteractiveConsole, false, signal);
   expect((await open()).connectOptions.local).toBeUndefined();
-  expect((await open()).lastDeployRequest?.bundle).toBe('/media/site.barque');
   expect((await open('--local', 'master-2')).connectOptions.local).toBe('master-2');
 });

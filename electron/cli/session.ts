@@ -12,7 +12,7 @@ import { type Arguments, missingArgumentError, invalidValueError } from './argum
 import type { Console } from './console.ts';
 import { vaultAccess } from './vault.ts';
 
-export type Session = sessions.Session;
+export type Session = sessions.ClusterAccess;
 export type AnySession = Session | sessions.AdoptedAccess;
 
 const messages = {

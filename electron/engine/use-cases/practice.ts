@@ -6,7 +6,7 @@ import { specToDraft } from '../../../shared/spec/draft/from-spec.ts';
 import type { PracticeOptions } from '../simulator/practice-hosts.ts';
 import { createWorkspace, type Workspace } from '../workspace/workspace.ts';
 import { hasPracticeHosts, PracticeHostsRegistry } from './practice-hosts.ts';
-import { type Session, startSession } from './session.ts';
+import { type ClusterAccess, startSession } from './session.ts';
 
 /**
  * Runs `work` against simulated hosts with a new workspace, and stops the hosts afterwards.
@@ -16,7 +16,7 @@ import { type Session, startSession } from './session.ts';
 export async function withPractice<T>(
   { dir, ...size }: Pick<PracticeOptions, 'masters' | 'workers' | 'speed'> & { readonly dir: string | undefined },
   signal: AbortSignal,
-  work: (session: Session, bundle: string) => Promise<T>,
+  work: (session: ClusterAccess, bundle: string) => Promise<T>,
 ): Promise<T> {
   const folder = dir ?? (await mkdtemp(join(tmpdir(), 'barque-practice-')));
   try {

@@ -1,8 +1,6 @@
 import { join } from 'node:path';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import { openConnectionContext, type ConnectionInputs, type ConnectionContext } from '../hosts/connection-context.ts';
-import type { DeployRequest } from '../workspace/journal/request-schema.ts';
-import { latestDeployRequest } from '../workspace/journal/run-request.ts';
 import { truncateLine } from '../ssh/evidence.ts';
 import { readSecrets } from '../secrets/secrets-file.ts';
 import { copyVault } from '../secrets/copy-vault.ts';
@@ -21,17 +19,11 @@ export interface AdoptedAccess extends ConnectionContext {
 /** What a use case takes that works on both kinds of cluster. */
 export type AnyAccess = ClusterAccess | AdoptedAccess;
 
-/** Cluster access, plus what a run needs. */
-export interface Session extends ClusterAccess {
-  /** The request of the latest deployment. The preflight findings accepted in it stay accepted only with the same bundle. */
-  readonly lastDeployRequest: DeployRequest | undefined;
-}
-
 /** Starts a session for an open workspace. No host is contacted yet. */
-export async function startSession(cluster: Cluster, inputs: ConnectionInputs, signal: AbortSignal): Promise<Session> {
-  const deployed = await latestDeployRequest(cluster.workspace);
-  return { ...(await openConnectionContext(cluster.workspace, inputs, signal)), ...cluster, lastDeployRequest: deployed };
-}
+export const startSession = async (cluster: Cluster, inputs: ConnectionInputs, signal: AbortSignal): Promise<ClusterAccess> => ({
+  ...(await openConnectionContext(cluster.workspace, inputs, signal)),
+  ...cluster,
+});
 
 export interface SessionOptions extends Pick<ConnectionInputs, 'local' | 'timeoutFactor' | 'onFirstContact' | 'askSecret'> {
   readonly location: ClusterLocation;
@@ -60,7 +52,7 @@ export interface LoginQuestion {
  * Opens a workspace and its vault, and starts a session whose questions are asked one at a time.
  * @throws {ProblemError} `spec.*`, `workspace.*`, `vault.*`, `secrets.*`
  */
-export async function openSession(options: SessionOptions, signal: AbortSignal): Promise<Session> {
+export async function openSession(options: SessionOptions, signal: AbortSignal): Promise<ClusterAccess> {
   let settled = options;
   const cluster = await openClusterAt(options.location, options.create, async (name) => {
     settled = await settleNewVault(name, options, signal);
@@ -79,7 +71,7 @@ export const openAdoptedAccess = async (
 });
 
 /** Like `openSession`, but the cluster may be an adopted one. */
-export async function openAnySession(options: SessionOptions, signal: AbortSignal): Promise<Session | AdoptedAccess> {
+export async function openAnySession(options: SessionOptions, signal: AbortSignal): Promise<AnyAccess> {
   const { dir } = options.location;
   const adopted = dir === undefined ? undefined : await findAdoptedWorkspace(dir);
   return adopted ? openAdoptedAccess(adopted, options, signal) : openSession(options, signal);
