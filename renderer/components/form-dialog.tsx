@@ -32,7 +32,7 @@ export function FormDialog({
 }) {
   const common = useMessages(commonMessages);
   return (
-    <Modal opened onClose={close} title={title} size="lg" closeButtonProps={{ 'aria-label': common.close }}>
+    <Modal opened onClose={close} title={title} size="lg">
       {result ? (
         <div className="stack">
           {result}

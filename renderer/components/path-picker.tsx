@@ -49,13 +49,7 @@ export function BrowseButton({
       <Button variant="default" {...buttonProps} onClick={() => setOpened(true)}>
         {children ?? messages.browse}
       </Button>
-      <Modal
-        opened={opened}
-        onClose={() => setOpened(false)}
-        title={title}
-        size="lg"
-        closeButtonProps={{ 'aria-label': messages.close }}
-      >
+      <Modal opened={opened} onClose={() => setOpened(false)} title={title} size="lg">
         <Folders target={target} onSelect={handleSelect} />
       </Modal>
     </>

@@ -42,13 +42,7 @@ export function SupportDialog({ opened, close }: { readonly opened: boolean; rea
     }
   });
   return (
-    <Modal
-      opened={opened}
-      onClose={close}
-      title={messages.supportTitle}
-      size="lg"
-      closeButtonProps={{ 'aria-label': messages.close }}
-    >
+    <Modal opened={opened} onClose={close} title={messages.supportTitle} size="lg">
       <div className="stack">
         <p>{messages.supportLead}</p>
         <Checkbox

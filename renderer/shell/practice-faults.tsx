@@ -7,27 +7,19 @@ import { ProblemList } from '../components/problem-card.tsx';
 import { QueryResult } from '../components/states.tsx';
 import { runPageMessages } from '../locales/run.ts';
 import { useMessages } from '../locales/language.tsx';
-import { commonMessages } from '../locales/shared.ts';
 import { useCluster } from '../store/use-cluster.tsx';
 import { usePracticeHosts } from '../components/practice-hosts.tsx';
 
 /** A button and dialog to inject and clear faults. Shown on every screen of a practice cluster, whose hosts are simulated. */
 export function PracticeFaults() {
   const messages = useMessages(runPageMessages);
-  const common = useMessages(commonMessages);
   const [opened, setOpened] = useState(false);
   return (
     <>
       <button type="button" className="faults-open" onClick={() => setOpened(true)}>
         {messages.openFaultsDialog}
       </button>
-      <Modal
-        opened={opened}
-        onClose={() => setOpened(false)}
-        title={messages.faultsTitle}
-        size="lg"
-        closeButtonProps={{ 'aria-label': common.close }}
-      >
+      <Modal opened={opened} onClose={() => setOpened(false)} title={messages.faultsTitle} size="lg">
         <Faults />
       </Modal>
     </>

@@ -1,8 +1,9 @@
 import { MantineProvider } from '@mantine/core';
-import { type ReactNode, useEffect } from 'react';
+import { type ReactNode, useEffect, useMemo } from 'react';
 import { LanguageContext } from '../locales/language.tsx';
 import { usePreferences } from '../store/preferences.tsx';
-import { theme } from '../theme/theme.ts';
+import { themeWith } from '../theme/theme.ts';
+import { commonMessages } from '../locales/shared.ts';
 
 /** Provides the user's language and theme to its children. */
 export function Themed({ children }: { readonly children: ReactNode }) {
@@ -10,9 +11,10 @@ export function Themed({ children }: { readonly children: ReactNode }) {
   useEffect(() => {
     document.documentElement.lang = language === 'zh' ? 'zh-CN' : 'en';
   }, [language]);
+  const localized = useMemo(() => themeWith(commonMessages[language].close), [language]);
   return (
     <MantineProvider
-      theme={theme}
+      theme={localized}
       forceColorScheme={colorScheme}
       withCssVariables={false}
       withGlobalClasses={false}

@@ -37,7 +37,7 @@ export function FixDialog({
     close();
   };
   return (
-    <Modal opened onClose={close} title={messages.fixTitle} size="xl" closeButtonProps={{ 'aria-label': common.close }}>
+    <Modal opened onClose={close} title={messages.fixTitle} size="xl">
       <div className="stack">
         {fixes.length > 0 && (
           <section className="stack">

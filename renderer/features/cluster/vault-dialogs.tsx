@@ -136,7 +136,7 @@ function MessageDialog({
 }) {
   const common = useMessages(commonMessages);
   return (
-    <Modal opened onClose={close} title={title} size="lg" closeButtonProps={{ 'aria-label': common.close }}>
+    <Modal opened onClose={close} title={title} size="lg">
       <p role="status">{children}</p>
       <div className="dialog-actions">
         <Button data-autofocus onClick={close}>

@@ -18,7 +18,6 @@ import { diagnosticsMessages } from './words.ts';
 /** A button and dialog with a command for the user's terminal: ssh to `node`, or else kubectl with the cluster's kubeconfig. */
 export function TerminalButton({ node }: { readonly node?: string }) {
   const messages = useMessages(diagnosticsMessages).terminal;
-  const common = useMessages(commonMessages);
   const [opened, setOpened] = useState(false);
   const [isIssuing, setIssuing] = useState(false);
   const close = () => setOpened(false);
@@ -37,7 +36,6 @@ export function TerminalButton({ node }: { readonly node?: string }) {
         onClose={close}
         title={node === undefined ? messages.kubectlTitle : messages.nodeTitle(node)}
         size="lg"
-        closeButtonProps={{ 'aria-label': common.close }}
       >
         <Terminal node={node} close={close} onIssue={issue} />
       </Modal>

@@ -104,7 +104,7 @@ export function MoveDialog({ dialogRequest, close }: DialogProps<'move'>) {
     if (plan) content.current?.closest('[role=dialog]')?.scrollTo({ top: 0 });
   }, [plan]);
   return (
-    <Modal opened onClose={close} title={messages.title} size={900} closeButtonProps={{ 'aria-label': common.close }}>
+    <Modal opened onClose={close} title={messages.title} size={900}>
       <div className="stack" ref={content}>
         {plan?.impact ? <ImpactSummary impact={plan.impact} /> : <p>{messages.lead}</p>}
         <Textarea

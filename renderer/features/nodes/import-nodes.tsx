@@ -105,13 +105,7 @@ export function ImportNodes({ table, add, source, onSourceChange }: Props) {
       </Menu>
       {input}
       <ProblemList problems={[...openFile.problems, ...template.problems]} />
-      <Modal
-        opened={source !== undefined}
-        onClose={close}
-        title={messages.importTitle}
-        size="xl"
-        closeButtonProps={{ 'aria-label': common.close }}
-      >
+      <Modal opened={source !== undefined} onClose={close} title={messages.importTitle} size="xl">
         <div className="importing">
           <p className="quiet">{messages.importLead}</p>
           {source !== undefined && 'text' in source && (

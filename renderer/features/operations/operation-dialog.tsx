@@ -104,13 +104,7 @@ export function OperationDialog({ request: initialRequest, close, children, isIn
   const nameConfirmation = impact && nameGuard(impact, name, language);
   const hasWork = plan?.steps.some(({ satisfied }) => !satisfied) === true;
   return (
-    <Modal
-      opened
-      onClose={close}
-      title={title}
-      size={stopsAtWindowEnd || operationSwitch ? 900 : 'xl'}
-      closeButtonProps={{ 'aria-label': common.close }}
-    >
+    <Modal opened onClose={close} title={title} size={stopsAtWindowEnd || operationSwitch ? 900 : 'xl'}>
       <div className="stack">
         {impact && <ImpactSummary impact={impact} isStale={plan === undefined} />}
         <p className="quiet">{lead}</p>

@@ -53,7 +53,7 @@ export function RenewDialog({ dialogRequest: { isResume }, close }: DialogProps<
     goTo({ page: 'cluster', dir, step: 'deploy' });
   });
   return (
-    <Modal opened onClose={close} title={messages.title} size="xl" closeButtonProps={{ 'aria-label': common.close }}>
+    <Modal opened onClose={close} title={messages.title} size="xl">
       <div className="stack">
         <ImpactSummary impact={renewalImpact({ masters, isAllAtOnce }, updatedMasters.length)} />
         <p className="quiet">{messages.lead}</p>

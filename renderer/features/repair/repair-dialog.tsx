@@ -59,7 +59,7 @@ export function RepairDialog({ close }: { readonly close: () => void }) {
   const health = useLiveStatus().snapshot?.status.health;
   const needsManualFix = health !== undefined && listFaults(health).length > 0;
   return (
-    <Modal opened onClose={close} title={messages.title} size="xl" closeButtonProps={{ 'aria-label': common.close }}>
+    <Modal opened onClose={close} title={messages.title} size="xl">
       <div className="stack">
         {hasWork && plan?.impact && <ImpactSummary impact={plan.impact} />}
         <p className="quiet">{messages.lead}</p>
