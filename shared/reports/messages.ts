@@ -15,7 +15,6 @@ interface ReportMessages {
   readonly domain: string;
   readonly nodes: string;
   readonly node: string;
-  readonly address: string;
   readonly versions: string;
   readonly part: string;
   readonly version: string;
@@ -73,7 +72,6 @@ export const reportMessages: Readonly<Record<Language, ReportMessages>> = {
     domain: 'DNS domain',
     nodes: 'Nodes',
     node: 'Node',
-    address: 'Address',
     versions: 'Component versions in the latest bundle',
     part: 'Component',
     version: 'Version',
@@ -148,7 +146,6 @@ export const reportMessages: Readonly<Record<Language, ReportMessages>> = {
     domain: 'DNS 域',
     nodes: '节点',
     node: '节点',
-    address: '地址',
     versions: '最近所用离线包中的版本',
     part: '组件',
     version: '版本',

@@ -1,8 +1,8 @@
-import { load } from 'js-yaml';
 import { z } from 'zod';
 import { access, type ClusterSpec, endpoint, nodeSpec, registry } from './cluster-spec.ts';
 import { ProblemError } from '../problems/problem.ts';
 import { isSizeLimitProblem, parseSpec, specYaml } from './parse.ts';
+import { tryParseYaml } from '../model/text/yaml.ts';
 
 /** The part of a spec that is needed to connect to its hosts and probe them. */
 export interface SpecHosts extends Pick<ClusterSpec, 'access' | 'nodes' | 'storage'> {
@@ -25,7 +25,7 @@ export function parseSpecHosts(text: string): SpecHosts {
   const parsed = parseSpec(text);
   if ('spec' in parsed) return parsed.spec;
   if (isSizeLimitProblem(parsed.problems[0])) throw new ProblemError(parsed.problems[0]);
-  const partial = partialSpec.safeParse(loadDocument(specYaml(text)));
+  const partial = partialSpec.safeParse(tryParseYaml(specYaml(text)));
   const nodes = partial.success
     ? partial.data.nodes.flatMap((row) => {
         const node = nodeSpec.safeParse(row);
@@ -38,12 +38,4 @@ export function parseSpecHosts(text: string): SpecHosts {
   }
   const [first, ...more] = parsed.problems;
   throw new ProblemError(first, ...more);
-}
-
-function loadDocument(text: string): unknown {
-  try {
-    return load(text, { maxAliases: 0, maxDepth: 50 });
-  } catch {
-    return undefined;
-  }
 }

@@ -1,6 +1,7 @@
 import type { Json } from '../../model/scalars.ts';
 import type { ReleaseSetting } from './settings.ts';
 import type { SourceSetting } from './source.ts';
+import { isObject } from '../../model/merge.ts';
 
 export type Values = Readonly<Record<string, Json>>;
 
@@ -12,21 +13,18 @@ export interface ChartValues {
   readonly schema: Values;
 }
 
-const isMap = (value: Json | undefined): value is Record<string, Json> =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
-
 const valueAt = (root: Json | undefined, path: readonly string[]): Json | undefined =>
-  path.reduce((value, key) => (isMap(value) && Object.hasOwn(value, key) ? value[key] : undefined), root);
+  path.reduce((value, key) => (isObject(value) && Object.hasOwn(value, key) ? value[key] : undefined), root);
 
 /** The values with one of them replaced. */
 export const withValue = (values: Values, [key = '', ...rest]: readonly string[], value: Json): Values => {
   const inner = valueAt(values, [key]);
-  return { ...values, [key]: rest.length === 0 ? value : withValue(isMap(inner) ? inner : {}, rest, value) };
+  return { ...values, [key]: rest.length === 0 ? value : withValue(isObject(inner) ? inner : {}, rest, value) };
 };
 
 /** Follows a reference within the schema, such as `#/$defs/values.image`. The keywords beside it stay. */
 function dereference(node: Json | undefined, root: Values, depth = 0): Values | undefined {
-  if (!isMap(node)) return undefined;
+  if (!isObject(node)) return undefined;
   const { $ref: reference, ...keywords } = node;
   if (typeof reference !== 'string' || !reference.startsWith('#/') || depth > 16) return keywords;
   const keys = reference.split('/').map((key) => key.replaceAll('~1', '/').replaceAll('~0', '~'));

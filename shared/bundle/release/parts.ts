@@ -1,6 +1,5 @@
 import type { ImagePart } from '../../model/bundle.ts';
 import type { Arch } from '../../model/scalars.ts';
-import type { ImagesResource } from '../../plan/resources/images.ts';
 import type { ChartComponent, ReleaseManifest } from './manifest.ts';
 
 type Parts = Pick<ReleaseManifest, 'parts'>;
@@ -12,20 +11,7 @@ export const releaseImages = ({ parts }: Parts, arch?: Arch): ImagePart[] =>
 /** The architectures that a release has images for. One without images has none, and runs on any. */
 export const releaseArchs = (release: Parts): Arch[] => [...new Set(releaseImages(release).map(({ arch }) => arch))].toSorted();
 
-/** The digest of an image's configuration, by which the container runtime identifies it. */
-export const imageIdOf = ({ blobs }: ImagePart): string | undefined => blobs[0]?.digest;
-
 export const layersOf = ({ blobs }: ImagePart): ImagePart['blobs'] => blobs.slice(1);
-
-/** The resource that gives a node all images of a release. */
-export const releaseImagesResource = (release: Parts, arch: Arch): ImagesResource => ({
-  kind: 'images',
-  images: releaseImages(release, arch).map(({ name, digest, blobs }) => ({
-    name,
-    digest,
-    blobs: blobs.map((blob) => blob.digest),
-  })),
-});
 
 /** The archive of a component's chart. The schema of the manifest ensures that there is one. */
 export function chartOf({ parts }: Parts, { chart }: Pick<ChartComponent, 'chart'>) {

@@ -39,4 +39,3 @@ export const releaseSecret = z.strictObject({
 });
 
 export type ReleaseSetting = z.infer<typeof releaseSetting>;
-export type ReleaseSecret = z.infer<typeof releaseSecret>;

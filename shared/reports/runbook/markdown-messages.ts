@@ -15,7 +15,6 @@ export interface RunbookMessages {
   readonly undo: string;
   readonly irreversibleSteps: string;
   readonly details: string;
-  readonly step: string;
   readonly risk: Readonly<Record<'read-only' | 'reversible' | 'irreversible', string>>;
 }
 
@@ -35,7 +34,6 @@ export const runbookMessages: Readonly<Record<Language, RunbookMessages>> = {
     irreversibleSteps:
       'Steps that cannot be undone individually: {steps}. Removing the cluster from this host deletes all cluster data on the host.',
     details: 'Full diff',
-    step: 'Step',
     risk: { 'read-only': 'changes nothing', reversible: 'can be undone', irreversible: 'cannot be undone' },
   },
   zh: {
@@ -52,7 +50,6 @@ export const runbookMessages: Readonly<Record<Language, RunbookMessages>> = {
     undo: '如何撤销',
     irreversibleSteps: '无法单独撤销的步骤：{steps}。从该主机移除集群会删除集群中保存的全部内容。',
     details: '全部差异',
-    step: '步骤',
     risk: { 'read-only': '不做更改', reversible: '可撤销', irreversible: '不可撤销' },
   },
 };

@@ -45,4 +45,5 @@ export async function unpackBounded(
   }
 }
 
-const tooLarge = (size: number, limit: number) => new ProblemError(problem('import.too-large', { size, limit, what: 'file' }));
+export const tooLarge = (size: number, limit: number) =>
+  new ProblemError(problem('import.too-large', { size, limit, what: 'file' }));

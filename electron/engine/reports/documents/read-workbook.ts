@@ -1,7 +1,7 @@
 import readSheets from 'read-excel-file/node';
 import { limits } from '../../../../shared/model/limits.ts';
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
-import { unpackBounded } from './bounded-archive.ts';
+import { tooLarge, unpackBounded } from './bounded-archive.ts';
 import { parseMerges, sheetPaths, withMergesFilled, type Merge } from './merged-cells.ts';
 
 /** Limits for a workbook. A sheet may have rows with titles and notes besides the rows of nodes. */
@@ -49,5 +49,4 @@ function checkExtent(sheet: string): void {
   }
 }
 
-const tooLarge = (size: number, limit: number) => new ProblemError(problem('import.too-large', { size, limit, what: 'file' }));
 const unreadable = (reason: string) => new ProblemError(problem('import.unreadable', { at: '', reason }));

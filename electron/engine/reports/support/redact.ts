@@ -1,4 +1,3 @@
-import { dump, load } from 'js-yaml';
 import { draftFile } from '../../../../shared/spec/draft/draft.ts';
 import { limits } from '../../../../shared/model/limits.ts';
 import { clusterSpec } from '../../../../shared/spec/cluster-spec.ts';
@@ -6,6 +5,9 @@ import { specYaml } from '../../../../shared/spec/parse.ts';
 import { masked } from '../../workspace/journal/mask.ts';
 import { referencedSecret } from '../../../../shared/model/free-form.ts';
 import { secretName } from '../../../../shared/model/scalars.ts';
+import { tryParseJson } from '../../../../shared/model/text/json.ts';
+import { isMapping } from '../../../../shared/model/text/kubernetes-yaml.ts';
+import { yaml, tryParseYaml } from '../../../../shared/model/text/yaml.ts';
 
 /** Replaces a file that cannot be parsed in a support archive, since the secrets in it cannot be located. */
 export const unparsablePlaceholder = `${masked} (left out: it could not be parsed)`;
@@ -31,19 +33,19 @@ export class Redactor {
     const document = text.length > limits.specCharacters ? undefined : tryParseYaml(specYaml(text));
     const redacted = this.#redactFreeForm(document);
     // a misspelt or unknown key may have a secret below it
-    return clusterSpec.safeParse(document).success ? dump(redacted, { lineWidth: -1, noRefs: true }) : unparsablePlaceholder;
+    return clusterSpec.safeParse(document).success ? yaml(redacted) : unparsablePlaceholder;
   }
 
   draft(text: string): string {
     const { data } = draftFile.safeParse(tryParseJson(text));
     if (data === undefined) return unparsablePlaceholder;
-    return this.#redactJson(data, draftExtraYamlKey, (yaml) => this.#redactExtraYaml(yaml));
+    return this.#redactJson(data, draftExtraYamlKey, (extra) => this.#redactExtraYaml(extra));
   }
 
   /** Redacts a run's request, which is stored as `order.json`. */
   request(text: string): string {
     const request = tryParseJson(text);
-    return isMap(request) ? this.#redactJson(request, 'spec', (spec) => this.spec(spec)) : unparsablePlaceholder;
+    return isMapping(request) ? this.#redactJson(request, 'spec', (spec) => this.spec(spec)) : unparsablePlaceholder;
   }
 
   /** Formats JSON, redacting the YAML texts stored under `key`. */
@@ -57,12 +59,12 @@ export class Redactor {
   #redactExtraYaml(text: string): string {
     if (text.trim() === '') return '';
     const document = tryParseYaml(text);
-    return isMap(document) ? dump(this.#redactAll(document, ''), { lineWidth: -1, noRefs: true }) : unparsablePlaceholder;
+    return isMapping(document) ? yaml(this.#redactAll(document, '')) : unparsablePlaceholder;
   }
 
   #redactFreeForm(value: unknown): unknown {
     if (Array.isArray(value)) return value.map((item) => this.#redactFreeForm(item));
-    if (!isMap(value)) return value;
+    if (!isMapping(value)) return value;
     return mapValues(value, (key, child) =>
       freeFormKeys.includes(key) ? this.#redactAll(child, '') : this.#redactFreeForm(child),
     );
@@ -72,7 +74,7 @@ export class Redactor {
   #redactAll(value: unknown, keyPath: string): unknown {
     if (Array.isArray(value)) return value.map((item) => this.#redactAll(item, keyPath));
     if (secretName.safeParse(referencedSecret(value)).success) return value;
-    if (isMap(value)) {
+    if (isMapping(value)) {
       const name = typeof value['name'] === 'string' ? value['name'] : '';
       return mapValues(value, (key, child) => this.#redactAll(child, `${keyPath} ${key === 'value' ? name : key}`));
     }
@@ -83,24 +85,5 @@ export class Redactor {
   }
 }
 
-const isMap = (value: unknown): value is Readonly<Record<string, unknown>> =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
-
 const mapValues = (map: Readonly<Record<string, unknown>>, transform: (key: string, value: unknown) => unknown): object =>
   Object.fromEntries(Object.entries(map).map(([key, value]) => [key, transform(key, value)]));
-
-function tryParseYaml(text: string): unknown {
-  try {
-    return load(text, { maxAliases: 0, maxDepth: 50 });
-  } catch {
-    return undefined;
-  }
-}
-
-function tryParseJson(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined;
-  }
-}
