@@ -18,14 +18,20 @@ export interface ImageState {
 }
 
 const maxFilters = 50;
+const onlyPinned = ',labels."io.cri-containerd.pinned"==pinned';
 
 /**
  * The images that containerd has; empty if it does not run. ctr reads the manifests of each image that it lists, which is slow.
  * @param prefixes if there are any, images whose names begin with none of them may be left out
+ * @param which with prefixes, images that are not pinned may be left out too
  */
-export const queryImages = (socket: string, prefixes: readonly string[] = []): NodeRequest<ImageState[]> => ({
+export const queryImages = (socket: string, prefixes: readonly string[] = [], which?: 'pinned'): NodeRequest<ImageState[]> => ({
   verb: 'images',
-  args: [socket, '30', ...(prefixes.length > maxFilters ? [] : prefixes.map((prefix) => `name~="^${prefix}"`))],
+  args: [
+    socket,
+    '30',
+    ...(prefixes.length > maxFilters ? [] : prefixes.map((prefix) => `name~="^${prefix}"${which ? onlyPinned : ''}`)),
+  ],
   limitAt: 1,
   seconds: 60,
   // REF TYPE DIGEST SIZE PLATFORMS LABELS

@@ -21,7 +21,7 @@ import type { DeclareTask } from './tasks.ts';
 export interface AppNode {
   readonly name: string;
   readonly arch: Arch;
-  /** The applications' images in its containerd, under their pinned names. */
+  /** The applications' images in its containerd, under their pinned names; at least those that are still pinned. */
   readonly images: readonly { readonly name: string; readonly digest: string; readonly pinned: boolean }[];
 }
 

@@ -50,8 +50,9 @@ verb_facts() {
   timeout 5 df -P -k $(sed -n 's,^/dev/[^ ]* \(/[^ \\]*\) .*,\1,p' /proc/mounts) 2>/dev/null
   heading cards && list_nics
   heading addresses && ip -o -4 addr show 2>/dev/null
-  services=$(systemctl show -p Id -p UnitFileState -p ActiveState firewalld.service ufw.service nftables.service iptables.service \
-    netfilter-persistent.service chronyd.service chrony.service systemd-timesyncd.service 2>/dev/null)
+  # a pattern matches only loaded units, as all enabled ones are; for a name, systemd would search its directories
+  services=$(systemctl show -p Id -p UnitFileState -p ActiveState [f]irewalld.service [u]fw.service [n]ftables.service [i]ptables.service \
+    [n]etfilter-persistent.service [c]hronyd.service [c]hrony.service systemd-timesyncd.service 2>/dev/null)
   heading firewalls && printf '%s\n' "$services"
   heading time-services && printf '%s\n' "$services"
   heading resolver && print_resolver

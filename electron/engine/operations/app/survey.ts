@@ -95,7 +95,9 @@ export async function surveyApplication(
   const masters = hosts.flatMap((host) => (host.master ? (fleet.nodes.get(host.name) ?? []) : []));
   if (masters.length === 0) throwAll(fleet.unreachable);
   const listImages = concurrently([...fleet.nodes], 32, async ([host, node]) => {
-    const [images] = await node.request([queryImages(node.layout.containerdSocket, [pinnedPrefix])], signal).catch(() => []);
+    const [images] = await node
+      .request([queryImages(node.layout.containerdSocket, [pinnedPrefix], 'pinned')], signal)
+      .catch(() => []);
     return [host, images] as const;
   });
   const [first, listed] = await Promise.all([askAnyMaster(masters, bringHelm, signal), listImages]);
