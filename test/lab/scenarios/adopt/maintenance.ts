@@ -5,7 +5,8 @@ import { type AdoptedSite, awaitReady, eventsIn, kubectl } from './clusters.ts';
 export const checkDefrag = ({ stage, cluster, nodes, barque, onEach, onFirst }: AdoptedSite): Promise<void> =>
   stage.check('a defragmentation shrinks every member’s database', async () => {
     const masters = nodes.slice(0, cluster.masters).map(({ name }) => name);
-    const sizes = async () => (await onEach(masters, 'stat -c %s /var/lib/etcd/member/snap/db')).map(Number);
+    // the blocks in use, because etcd extends the file by a hole of 16 MiB whenever it needs one more page
+    const sizes = async () => (await onEach(masters, 'du -B1 /var/lib/etcd/member/snap/db')).map((line) => parseInt(line, 10));
     await onFirst(`set -e; head -c 700000 /dev/urandom >/run/filler
 for n in 1 2 3 4 5 6 7 8; do ${kubectl} create secret generic filler-$n --type=filler --from-file=/run/filler; done
 ${kubectl} delete secrets --field-selector type=filler`);
