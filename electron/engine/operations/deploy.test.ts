@@ -8,7 +8,7 @@ import { executeOperation, type RunOptions } from './runner.ts';
 import { latestDeployRequest, readRunRequest } from '../workspace/journal/run-request.ts';
 import { openHostKeys } from '../ssh/host-keys.ts';
 import { createWorkspace, type Workspace } from '../workspace/workspace.ts';
-import { collectExportFiles } from '../reports/export/contents.ts';
+import { collectExportFiles } from '../reports/export/contents.fixture.ts';
 import { healthy } from '../../../shared/reports/report.fixture.ts';
 import { gatherReport } from '../reports/export/report.ts';
 import { readRunState } from '../workspace/journal/run-state.ts';

@@ -12,7 +12,7 @@ import { formatBackupName } from '../../../shared/cluster/backups/backup.ts';
 import { ProblemError } from '../../../shared/problems/problem.ts';
 import { yaml } from '../../../shared/model/text/yaml.ts';
 import { saveBackupMetadata, listBackups } from './backups/backups.ts';
-import { collectExportFiles } from '../reports/export/contents.ts';
+import { collectExportFiles } from '../reports/export/contents.fixture.ts';
 import { healthy } from '../../../shared/reports/report.fixture.ts';
 import { gatherReport } from '../reports/export/report.ts';
 import { makeOwnedDirectory } from '../util/owned-file.ts';

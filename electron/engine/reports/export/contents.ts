@@ -1,6 +1,5 @@
 import { createHash } from 'node:crypto';
 import { join } from 'node:path';
-import { buffer } from 'node:stream/consumers';
 import { kubeadmLayout, type LayoutFile, cfsslLayout } from '../../../../shared/cluster/certificates/layouts.ts';
 import { pkiNames } from '../../../../shared/model/pki-names.ts';
 import { ProblemError } from '../../../../shared/problems/problem.ts';
@@ -56,13 +55,6 @@ export async function* streamExportFiles(workspace: Workspace, inputs: ExportInp
     yield { path, content: withSum(path, blanker?.journal(content) ?? content) };
   yield textFile('SHA256SUMS', sums.join(''));
 }
-
-/** `streamExportFiles` in memory, for a workspace with few runs. */
-export const collectExportFiles = (workspace: Workspace, inputs: ExportInputs): Promise<ArchiveFile[]> =>
-  Array.fromAsync(streamExportFiles(workspace, inputs), async ({ path, content }) => ({
-    path,
-    content: content instanceof Uint8Array ? content : await buffer(content),
-  }));
 
 /** The files whose size does not grow with the workspace's history, sorted by path. */
 async function collectSmallFiles(workspace: Workspace, inputs: ExportInputs): Promise<ArchiveFile[]> {
