@@ -98,9 +98,9 @@ describe('an update', () => {
       state: { ...site.state, releases: [...site.state.releases, { name: 'old', namespace: 'shop' }] },
     });
     expect(plan.steps.slice(-3).map(({ kind, target }) => `${kind.title} ${target?.name ?? ''}`)).toEqual([
-      'app-record ',
+      'app-record m1',
       'app-uninstall old',
-      'app-unpin ',
+      'app-unpin w1',
     ]);
     expect(resourcesOf(plan.cleanup)).not.toContainEqual(expect.objectContaining({ name: 'uninstall' }));
   });
