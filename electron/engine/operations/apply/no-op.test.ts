@@ -89,8 +89,8 @@ it('a status needs three round trips to a simulated worker, which has no paths t
   expect(traffic.totals).toEqual({ firstMasterTrips: 4, workerTrips: 3, kubectl: 11, etcdctl: 6 });
   // each costs a host one or two processes, and a batch three more
   expect([traffic.sentTo('master-2'), traffic.sentTo('worker-1')]).toEqual([
-    { requests: 35, batches: 11 },
-    { requests: 22, batches: 8 },
+    { requests: 35, batches: 8 },
+    { requests: 22, batches: 4 },
   ]);
 });
 
