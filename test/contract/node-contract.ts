@@ -260,7 +260,9 @@ export function describeNode(name: string, openHost: () => Promise<ContractHost>
       const short = { ...verbs.put(path, 0o644, Buffer.from('new'), 'own'), payload: { ...payload(Buffer.from('ne')), size: 3 } };
       await expect(query(short)).rejects.toThrow(RangeError);
       expect(await readText(path)).toBe('old');
-      expect((await query(verbs.run(5, ['ls', '-A', host.directory]))).output).not.toContain('.barque');
+      // the helper of the broken channel removes its file while the new one already answers
+      const list = async () => (await query(verbs.run(5, ['ls', '-A', host.directory]))).output;
+      await expect.poll(list, { timeout: 20_000 }).not.toContain('.barque');
     });
 
     it('refuses to replace a directory with a file or a link', async () => {
