@@ -79,6 +79,7 @@ function openFile(path: string, flags: string | number = 'r', mode?: number) {
   return {
     fd,
     close,
+    [Symbol.asyncDispose]: close,
     writeFile,
     appendFile: writeFile,
     sync: skip,
@@ -104,7 +105,15 @@ for (const name of Object.keys(fs.promises)) {
       promised((...args): unknown => Reflect.apply(synchronous, fs, args)),
     );
 }
-Object.assign(fs.promises, { open: promised(openFile) });
+async function writeWhole(
+  file: string | { readonly fd: number },
+  data: string | Uint8Array | AsyncIterable<Uint8Array>,
+  options?: fs.WriteFileOptions,
+): Promise<void> {
+  const content = typeof data === 'string' || data instanceof Uint8Array ? data : await concatenate(data);
+  fs.writeFileSync(typeof file === 'string' ? file : file.fd, content, options);
+}
+Object.assign(fs.promises, { open: promised(openFile), writeFile: writeWhole });
 Object.assign(fs, { read: Object.assign(fs.read.bind(fs), { [promisify.custom]: readInto }) });
 
 async function concatenate(source: AsyncIterable<Uint8Array>): Promise<Buffer> {
