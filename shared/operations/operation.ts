@@ -171,7 +171,7 @@ export interface Operation<Request> extends UnfinishedTraits<Request> {
   readonly resumable?: 'never' | 'until-used' | 'until-changed' | 'until-done' | 'always';
   /** It does not change the cluster. */
   readonly readOnly?: true;
-  /** It only restores the previous state, so an earlier run can still be resumed after it. */
+  /** It changes no setting of the cluster, so an earlier run of another operation can still be resumed after it. */
   readonly keepsEarlierRunsResumable?: true;
   /** What the operation restarts. It is refused if the health check shows that the nodes would not come up again. */
   readonly restarts?: 'hosts' | 'kubelets';

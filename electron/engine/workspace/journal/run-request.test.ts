@@ -86,6 +86,20 @@ describe('the resumable run', () => {
     expect(await latestRequest(workspace)).toEqual(deployment('with w3'));
   });
 
+  it('is an application’s interrupted or failed run, until a later one of that application has succeeded', async () => {
+    const app = (action: 'update' | 'rollback', name: string) =>
+      ({ ...common, operation: 'app', action, name, requestedAt: 'now', spec: 'built' }) satisfies RunRequest;
+    await addRun(deployment('built'), 'success');
+    await addRun({ ...common, operation: 'renew', spec: 'built' }, 'failed');
+    await addRun(app('update', 'shop'));
+    await addRun(app('update', 'other'), 'success');
+    expect(await latestRequest(workspace)).toEqual(app('update', 'shop'));
+    await addRun(app('rollback', 'shop'), 'failed');
+    expect(await latestRequest(workspace)).toEqual(app('rollback', 'shop'));
+    await addRun(app('rollback', 'shop'), 'success');
+    expect(await latestRequest(workspace)).toMatchObject({ operation: 'renew' });
+  });
+
   it('is not a failed shutdown once a later start has succeeded', async () => {
     const requestFor = (operation: 'shut-down' | 'start') => ({ ...common, operation, spec: 'built' }) satisfies RunRequest;
     await addRun(deployment('built'), 'success');

@@ -62,12 +62,18 @@ export const latestRequest = async (workspace: Workspace, now?: number): Promise
 export async function latestRun(workspace: Workspace, now: number = Date.now()): Promise<PastRun | undefined> {
   // whether a later run has changed the cluster, and whether any later run has succeeded
   let [wasChanged, hasLaterSuccess] = [false, false];
+  // what later runs that leave other runs resumable have finished, such as an application by its name
+  const settled = new Set<string>();
   for await (const past of listPastRuns(workspace)) {
     const { request, outcome, at, isOutdated } = past;
     const { resumable = 'until-changed', readOnly, supersedesEarlierRuns, keepsEarlierRunsResumable } = operationOf(request);
-    // such an operation only restores the previous state, so earlier runs stay resumable
-    if (keepsEarlierRunsResumable && !isOutdated) continue;
     const succeeded = outcome === 'success';
+    if (keepsEarlierRunsResumable && !isOutdated) {
+      const subject = `${request.operation} ${'name' in request ? request.name : ''}`;
+      if (succeeded) settled.add(subject);
+      else if (resumable !== 'never' && !wasChanged && !settled.has(subject)) return past;
+      continue;
+    }
     // an outdated run would bring back the settings that another copy of the workspace has changed
     if (isOutdated || (supersedesEarlierRuns && succeeded)) return undefined;
     // resumable until a later run succeeds (`until-used`) or changes the cluster (`until-changed`), or until this one succeeds

@@ -99,6 +99,7 @@ async function checkPowerCut(stage: Stage, site: ShopSite, operator: Operator): 
   const last = events.at(-1);
   const codes = last?.type === 'run-finished' ? last.problems.map(({ code }) => code) : [];
   stage.say(`        the interrupted run ended after ${seconds.toFixed(0)} s with ${status} ${codes.join(' ')}`);
+  if (last?.type === 'run-finished') for (const line of last.problems[0]?.evidence ?? []) stage.progress(`        ${line}`);
   if (status !== 0) await expectSuccess(operator.startInWorkspace('resume').ended);
   await site.expectServing('1.3.0');
   assert.equal((await listPinned(stage, 'w1')).length, 3);
@@ -180,6 +181,13 @@ export const life: Scenario = {
     await check('installed again, it has all its rows', async () => {
       await site.succeed('install', hotfix, '--set', 'greeting=hello');
       await site.expectServing('1.1.0', 'hotfix');
+    });
+    await check('Barque is killed during a good update, and resume finishes it', async () => {
+      const running = await startUntilPending(stage, site, await packShop(stage, { version: '1.3.0', migrationSeconds: 4 }));
+      running.kill();
+      await running.ended;
+      await expectSuccess(operator.startInWorkspace('resume').ended);
+      await site.expectServing('1.3.0');
     });
   },
 };
