@@ -1,5 +1,5 @@
 import { gunzipSync, gzipSync } from 'node:zlib';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { z } from 'zod';
 import { deployment, pod } from '../../../shared/cluster/apps/objects.fixture.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
@@ -28,7 +28,7 @@ function masterWith(latest: string, helm: 'running' | 'lost', objects: readonly 
     patches.push([metadata, JSON.parse(revision)]);
     return { status: 0 };
   };
-  return { context, patches, helmState: () => node.commands.get(unit)?.state };
+  return { node, context, patches, helmState: () => node.commands.get(unit)?.state };
 }
 
 const markedAsFailed = [
@@ -44,6 +44,14 @@ test.each([
   const master = masterWith(latest, before);
   await superviseHelm(unit, change, master.context, () => Promise.resolve());
   expect([master.helmState(), master.patches]).toEqual([after, patches]);
+});
+
+test('an API server that refuses the question does not pass for a release without revisions', async () => {
+  const { node, context, patches } = masterWith('new pending-upgrade', 'lost');
+  const errors = 'Error from server (Forbidden): secrets is forbidden: User "kubernetes-admin" cannot list resource "secrets"';
+  node.run = vi.fn(node.run).mockReturnValueOnce({ status: 1, errors });
+  await superviseHelm(unit, change, context, () => Promise.resolve());
+  expect(patches).toEqual(markedAsFailed);
 });
 
 test('a cancel stops Helm on the master', async () => {

@@ -25,7 +25,6 @@ import type { Node } from '../node/node.ts';
 import { put, remove, run, runMutatingCommand } from '../node/verbs.ts';
 import { extractEvidence } from '../ssh/evidence.ts';
 import type { ResourceContext } from './context.ts';
-import { isTransient } from './manifest.ts';
 import { explainTrouble, queryNamespaces } from './release-pods.ts';
 
 const watchPauseMs = 3000;
@@ -68,13 +67,13 @@ export async function superviseHelm<T>(
   }
 }
 
-/** Waits for the API server, which may be starting with its master. */
+/** Waits for the API server, which may be starting with its master. It then refuses even the administrator for a moment. */
 function readLatest(release: HelmRelease, context: ResourceContext): Promise<Revision | undefined> {
   const { node, signal } = context;
   const deadline = new Deadline(apiSeconds, node);
   return pollUntil(context, 2000, async () => {
     const [answer] = await node.request([queryRevisions(node, release)], signal);
-    return isTransient(answer) && !deadline.passed ? new Waiting(unmet('api-silent')) : parseRevisions(answer.output).at(-1);
+    return answer.status !== 0 && !deadline.passed ? new Waiting(unmet('api-silent')) : parseRevisions(answer.output).at(-1);
   });
 }
 

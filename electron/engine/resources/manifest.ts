@@ -71,7 +71,7 @@ const discoveryError = /couldn't get|was refused/;
 const TIMEOUT_EXIT_STATUS = 124;
 
 /** Whether a query of kubectl has failed in a way that may pass. */
-export const isTransient = ({ status, errors }: CommandResult): boolean =>
+const isTransient = ({ status, errors }: CommandResult): boolean =>
   status === TIMEOUT_EXIT_STATUS || (status !== 0 && (transientError.test(errors) || discoveryError.test(errors)));
 
 /**
