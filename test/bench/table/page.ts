@@ -150,7 +150,7 @@ with 560 MB of journals, and a bundle of 500 MB. The figures include the simulat
 
 | processor time, on two shared cores | small | large | peak memory, large |
 |---|--:|--:|--:|
-| \`export\`, which holds all journals in memory | 2.5 s | 29 s | 1,400 MiB |
+| \`export\` | 2.5 s | 29 s | 360 MiB |
 | \`practice\`, a deployment | 5.2 s | 16 s | 370 MiB |
 | \`certs renew\`, \`extend-ca\`, a phase of \`rotate-ca\` | 3.9 to 4.5 s | 14 to 15 s | 350 MiB |
 | \`support\` | 2.3 s | 13 s | 560 MiB |
