@@ -2,7 +2,7 @@
 import type { ReleaseManifest } from '../../../../shared/bundle/release/manifest.ts';
 import { imageTags, versionRollout } from '../../../../shared/cluster/apps/images.ts';
 import { stateLabel, stateNamespace, stateSecretName } from '../../../../shared/cluster/apps/state.ts';
-import { helmArgv, helmUnit } from '../../../../shared/components/application/chart/helm.ts';
+import { hasStoppedWaitingEarly, helmArgv, helmUnit } from '../../../../shared/components/application/chart/helm.ts';
 import type { KubernetesObject } from '../../../../shared/model/text/kubernetes-yaml.ts';
 import { annotated, asManifest, holdsData, isKept, keepAnnotation } from '../../../../shared/cluster/apps/objects.ts';
 import { chartFiles } from '../../../../shared/operations/app/plan.ts';
@@ -153,8 +153,13 @@ async function uninstall(
   ];
   const [{ status, errors }] = await node.request([run(3 * uninstallSeconds, argv)], signal);
   const where = { host: node.host, evidence: extractEvidence(errors) };
-  if (status !== 0) throw new ProblemError(problem('command.failed', { command: 'helm uninstall', status }, where));
-  const leftOver = [...hooks, ...earlier.objects, ...earlier.hooks].filter((one) => !isKept(one));
-  const placed = leftOver.map((one) => inNamespace(one, release.namespace));
-  await changeObjects(node, placed, ['delete', '--ignore-not-found'], signal);
+  const unlessKept = (all: readonly KubernetesObject[]) =>
+    all.filter((one) => !isKept(one)).map((one) => inNamespace(one, release.namespace));
+  if (status !== 0) {
+    if (!hasStoppedWaitingEarly(errors))
+      throw new ProblemError(problem('command.failed', { command: 'helm uninstall', status }, where));
+    await changeObjects(node, unlessKept(objects), ['wait', '--for=delete', '--timeout=150s'], signal);
+  }
+  const leftOver = unlessKept([...hooks, ...earlier.objects, ...earlier.hooks]);
+  await changeObjects(node, leftOver, ['delete', '--ignore-not-found'], signal);
 }

@@ -27,6 +27,10 @@ export function helmUnit({ namespace, name }: HelmRelease): string {
   return unit.length <= 64 ? unit : `${unit.slice(0, 40)}-${hashRevision(unit)}`.slice(0, 64);
 }
 
+/** Whether an uninstall has done its work, and failed only because Helm 4 ended its wait before the timeout. */
+export const hasStoppedWaitingEarly = (errors: string): boolean =>
+  /uninstallation completed with 1 error\(s\): resource \S+ still exists/.test(errors) && !errors.includes('deadline exceeded');
+
 interface HelmCall {
   /** The verb and its operands. */
   readonly words: readonly string[];
