@@ -101,7 +101,8 @@ ${lines(figures)}
 - Barque also verifies the bundle, checks the hosts and their connections, and looks at every change again after making it.
 - The lab's nodes have zstd and openssl. Barque decompresses and hashes programs with them; a host without them needs longer.
 - For the sixty steps and the 400 MB, Barque's time starts when it is connected. The time of scp includes starting and connecting.
-- A status waits for no timer, and is bound by the shared processors: it takes about 6 s of processor time, 1.3 s of it in Barque. It has more checks than that of 0.5.0.
+- A status waits for no timer, and is bound by the shared processors. With one master and three workers, \`perf record -a\` shows about 30 % of its processor time
+  in Barque, 30 % in the hosts' shells and small programs, 25 % in kubectl and the API server, and 15 % in systemd and sshd. It has more checks than that of 0.5.0.
 - The frames of the UI with 500 nodes are measured by \`npm run bench -- face\` ([rules for the interface](interface.md)).
 
 ## Processor time and critical path
