@@ -20,12 +20,11 @@ export async function serveHelper(input: Input, write: Write, host: ConnectedHos
     const { id, verb, args } = parseRequest(line);
     if (verb === 'batch') {
       const output = await answerBatch(input, helper, args);
-      if (output === undefined) return 1;
+      if (typeof output === 'number') return output;
       await write(encodeAnswer(id, 0, output, Buffer.alloc(0)));
       continue;
     }
-    // this fault breaks a connection in the middle of a step
-    if (host.machine.faults.has('connection-lost') && mutatingVerbs.has(verb)) return disconnectStatus;
+    if (breaksConnection(helper, verb)) return disconnectStatus;
     const sizeIndex = payloadSizes.get(verb);
     const payload = sizeIndex === undefined ? Buffer.alloc(0) : await input.bytes(Number(args[sizeIndex]));
     // the payload is incomplete, so nothing of it is stored
@@ -43,13 +42,18 @@ function parseRequest(line: string) {
   return { id, verb, args: tokens.map(decodeToken) };
 }
 
-/** Undefined if the connection has ended. */
-async function answerBatch(input: Input, helper: Helper, [marker = '', count]: readonly string[]): Promise<Buffer | undefined> {
+/** The fault breaks a connection in the middle of a step, not while the host is only probed. */
+const breaksConnection = ({ machine }: Helper, verb: string): boolean =>
+  machine.faults.has('connection-lost') && mutatingVerbs.has(verb);
+
+/** The answer, or the exit status if the connection has ended. */
+async function answerBatch(input: Input, helper: Helper, [marker = '', count]: readonly string[]): Promise<Buffer | number> {
   const parts: (string | Buffer)[] = [];
   for (let left = Number(count); left > 0; left--) {
     const line = await input.line();
-    if (line === undefined || helper.signal.aborted) return undefined;
+    if (line === undefined || helper.signal.aborted) return 1;
     const { verb, args } = parseRequest(line);
+    if (breaksConnection(helper, verb)) return disconnectStatus;
     const { status = 0, output = '', errors = '' } = await handleRequest(helper, verb, args, Buffer.alloc(0));
     parts.push(output, `\n${marker} ${status}\n`, Buffer.from(errors).subarray(0, maxStderrBytes), `\n${marker} `);
   }
