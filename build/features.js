@@ -5,7 +5,7 @@ const kinds = [
   {
     kind: 'operation',
     folders:
-      'app apply backup ca-change defrag drill move node-maintenance patch reboot remove-node renew repair reset restore shutdown start upgrade verify',
+      'app apply backup ca-change defrag drill move move-etcd node-maintenance patch reboot remove-node renew repair reset restore shutdown start upgrade verify',
     parents: /^(shared\/(operations|reports)|electron\/engine\/operations|renderer\/features)$/,
     holdsName: /operation$/i,
     // a workspace is defined by its latest apply, and a stored request without a name is one

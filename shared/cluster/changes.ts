@@ -18,6 +18,7 @@ import { fitsQuota } from './health/etcd-space.ts';
 import { type ClusterRecord, identityOf, isHalfChanged, isRecorded, listJoiningNodes } from './record.ts';
 import { type Difference, diffSpecs } from './spec-differences.ts';
 import { type UnavailableNode, type ClusterState, isServing, isUnresponsive, unavailableNodes, wipedHosts } from './state.ts';
+import { etcdNodes, isControlPlane, wantsMember } from '../spec/roles.ts';
 
 /** What a plan may change. The plan leaves everything else untouched. */
 export type Scope =
@@ -113,8 +114,9 @@ function continueDeployment({ spec, observed }: Situation, record: ClusterRecord
     refused: [
       ...(wipedFirstMaster.length > 0 ? wipedFirstMaster : refuseWipedMembers(observed, record, true)),
       ...refuseDeletedNodes(spec, record, registeredNodeNames(observed)),
+      ...refuseMemberChanges(spec, record),
       ...spec.nodes
-        .filter(({ name }) => isMaster(spec, name) && identityOf(record, name) === undefined)
+        .filter(({ name }) => runsControlPlane(spec, name) && identityOf(record, name) === undefined)
         .map(({ name }) => problem('cluster.master-added', { node: name })),
       ...changedSettings(spec, record).flatMap((difference) => {
         const policy = findChangePolicy(difference);
@@ -148,7 +150,7 @@ function reconcileExisting({ spec, state, observed, etcdVersion }: Situation, re
   const started = observed.hosts.filter(({ host, etcd }) => joining.includes(host) && etcd !== undefined).map(({ host }) => host);
   // a member that already votes no longer puts quorum at risk, wherever its join was interrupted
   const voting = observed.hosts.filter(({ etcd }) => isServing(etcd)).map(({ host }) => host);
-  const joiningMasters = joining.filter((name) => isMaster(spec, name) && !voting.includes(name));
+  const joiningMasters = joining.filter((name) => hasMember(spec, name) && !voting.includes(name));
   const wipedWhileJoining = listLostJoiningMasters(observed, record).filter((name) =>
     observed.hosts.some(({ host, reached }) => host === name && reached),
   );
@@ -166,6 +168,7 @@ function reconcileExisting({ spec, state, observed, etcdVersion }: Situation, re
       ...[...wipedHosts(state), ...wipedWhileJoining].map((host) => problem('cluster.emptied', {}, { host })),
       ...refuseDeletedNodes(spec, record, registeredNodeNames(observed)),
       ...refuseRoleChanges(spec, record, observed),
+      ...refuseMemberChanges(spec, record),
       ...(joiningMasters.length > 0 && unreachable.length > 0
         ? // masters cannot join while nodes are unavailable
           [problem('cluster.master-waits', { nodes: joiningMasters, away: unreachableWithReasons })]
@@ -198,7 +201,7 @@ const isApiServerDown = ({ hosts }: Observed, { nodes }: ClusterRecord, name: st
 function findBrokenSingleMaster({ hosts }: Observed, record: ClusterRecord): UnavailableNode | undefined {
   const [singleMaster, ...others] = record.nodes.filter(({ master }) => master);
   const view = hosts.find(({ host }) => host === singleMaster?.name);
-  return view && others.length === 0 && isHalfChanged(record) && isServing(view.etcd)
+  return view && others.length === 0 && isHalfChanged(record) && hosts.some(({ etcd }) => isServing(etcd))
     ? { host: view.host, how: 'api-silent' }
     : undefined;
 }
@@ -242,6 +245,23 @@ function registeredNodeNames({ hosts }: Observed): ReadonlySet<string> | undefin
 const isMaster = ({ nodes }: ClusterSpec, name: string): boolean =>
   nodes.some((node) => node.name === name && node.roles.includes('master'));
 
+const hasMember = (spec: ClusterSpec, name: string): boolean =>
+  spec.nodes.some((node) => node.name === name && wantsMember(spec, node));
+
+const runsControlPlane = (spec: ClusterSpec, name: string): boolean => isMaster(spec, name) || hasMember(spec, name);
+
+/** A member comes only with a joining node. One that runs stays, until `barque etcd move` or a removal takes it out. */
+const refuseMemberChanges = (spec: ClusterSpec, { nodes }: ClusterRecord): Problem[] =>
+  nodes
+    .filter(({ name, master }) => spec.nodes.some((node) => node.name === name) && isMaster(spec, name) === master)
+    .filter(({ name, etcd, joined, master }) =>
+      joined ? master && !etcd && hasMember(spec, name) : etcd && !hasMember(spec, name),
+    )
+    .map(({ name, joined }) => {
+      const [was, wanted, way] = joined ? (['-', 'etcd', 'rejoin'] as const) : (['etcd', '-', 'change-back'] as const);
+      return problem('spec.cannot-change', { path: `nodes.${name}.roles`, was, wanted, way });
+    });
+
 /**
  * Refuses to change the role of a half-joined node: a master may already be an etcd member, and a worker may have its Node
  * object.
@@ -260,8 +280,8 @@ const refuseRoleChanges = (spec: ClusterSpec, { nodes }: ClusterRecord, { hosts 
 /** Refuses nodes that were deleted from the spec, except workers that never joined. */
 function refuseDeletedNodes(spec: ClusterSpec, record: ClusterRecord, registered: ReadonlySet<string> | undefined): Problem[] {
   const deleted = record.nodes.filter(({ name }) => !spec.nodes.some((node) => node.name === name));
-  const isMember = ({ joined: hasJoined, master, hostname }: (typeof deleted)[number]) =>
-    hasJoined || master || registered?.has(hostname) !== false;
+  const isMember = (node: (typeof deleted)[number]) =>
+    node.joined || isControlPlane(node) || registered?.has(node.hostname) !== false;
   return deleted.filter(isMember).map(({ name }) => problem('cluster.row-removed', { node: name }));
 }
 
@@ -315,9 +335,7 @@ function refuseWipedMembers(observed: Observed, record: ClusterRecord, initStart
   const members = observed.hosts.flatMap(({ etcd }) => etcd ?? []);
   // without a quorum etcd lists no members; before `kubeadm init` it may never have had one
   const hasLostQuorum = initStarted && members.length > 0 && !members.some(isServing);
-  const counted = hasLostQuorum
-    ? record.nodes.filter(({ master }) => master).map(({ name }) => name)
-    : listLostJoiningMasters(observed, record);
+  const counted = hasLostQuorum ? etcdNodes(record).map(({ name }) => name) : listLostJoiningMasters(observed, record);
   return observed.hosts
     .filter(({ host, reached, mark: marker }) => reached && marker === undefined && counted.includes(host))
     .map(({ host }) => problem('cluster.member-wiped', {}, { host }));

@@ -129,13 +129,13 @@ export const findMemberList = ({ hosts }: { readonly hosts: readonly HostView[] 
 export const isListedMember = (members: readonly EtcdMember[], node: Pick<NodeIdentity, 'hostname' | 'nodeAddress'>): boolean =>
   members.some(({ name, peerAddresses }) => name === node.hostname || peerAddresses.includes(node.nodeAddress));
 
-/** The half-joined masters whose member has run, and whose host is now empty or unreachable. No empty host may take such a member's place. */
+/** The half-joined nodes whose member has run, and whose host is now empty or unreachable. No empty host may take such a member's place. */
 export function listLostJoiningMasters({ hosts }: { readonly hosts: readonly HostView[] }, { nodes }: ClusterRecord): string[] {
   // a member has no name until it has started
   const started = findMemberList({ hosts })?.filter(({ name }) => name !== '') ?? [];
   const hasNothing = (name: string) => hosts.some(({ host, signs, etcd }) => host === name && signs.length === 0 && !etcd);
   return nodes
-    .filter((node) => node.master && !node.joined && isListedMember(started, node) && hasNothing(node.name))
+    .filter((node) => node.etcd && !node.joined && isListedMember(started, node) && hasNothing(node.name))
     .map(({ name }) => name);
 }
 

@@ -16,7 +16,7 @@ import {
 import { diffSpecs } from './spec-differences.ts';
 
 // The record is what a workspace knows of its cluster: the nodes and the last applied spec. Each version of it is a generation.
-// The masters hold replicas of the record, so that several copies of a workspace can share a cluster.
+// The masters and etcd hosts hold replicas of the record, so that several copies of a workspace can share a cluster.
 
 /** The replica of the record on one of this cluster's masters. */
 export interface Replica {
@@ -90,11 +90,12 @@ export function recordsDiffer(a: ClusterRecord | undefined, b: ClusterRecord | u
     restore,
     renewedAt,
   }: ClusterRecord): string => {
-    const identities = nodes.map(({ name, hostname, nodeAddress, master, joined }) => [
+    const identities = nodes.map(({ name, hostname, nodeAddress, master, etcd, joined }) => [
       name,
       hostname,
       nodeAddress,
       master,
+      etcd,
       joined,
     ]);
     const restoreRequestedAt = restore?.requestedAt;
@@ -188,7 +189,7 @@ function unrecordedMembers(record: ClusterRecord, { hosts }: Observed): Problem[
 
 /**
  * Why the record must not change now. While etcd has quorum, a majority of its voting members must be reachable: any two majorities
- * share a master, so a change by another copy cannot be missed.
+ * share a host, so a change by another copy cannot be missed.
  */
 export function checkSafeToChange(record: ClusterRecord, observed: Observed): Problem[] {
   const { hosts } = observed;

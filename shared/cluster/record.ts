@@ -4,6 +4,7 @@ import { address, hostname } from '../model/scalars.ts';
 import { stepId } from '../plan/step-draft.ts';
 import { moveNode } from '../plan/steps/node-lifecycle.ts';
 import { clusterSpec, type ClusterSpec } from '../spec/cluster-spec.ts';
+import { isControlPlane } from '../spec/roles.ts';
 
 /** A cluster's identity and etcd revision as last observed, to recognise another cluster or older etcd data. */
 export const uidAndRevisionSchema = z.strictObject({
@@ -76,7 +77,7 @@ export const recordSchema = 'barque-cluster-record/v4';
  * - `standing`: a deployment has finished; the cluster is running.
  */
 export const clusterRecord = z.strictObject({
-  /** v2 adds `generations`, `restore` and `renewedAt`; v3 `operations`; v4 `updating`, the settings with a safe default, named secrets, and `requestedAt`. */
+  /** v2 adds `generations`, `restore` and `renewedAt`; v3 `operations`; v4 `updating`, the settings with a safe default, named secrets, `requestedAt`, and the role `etcd`. */
   schema: z.enum(['barque-cluster-record/v1', 'barque-cluster-record/v2', 'barque-cluster-record/v3', recordSchema]),
   /** The record's history of generations, oldest first; the last is the current one. */
   generations: z.array(generation).min(1).max(maxGenerations).optional(),
@@ -120,9 +121,9 @@ export function withOperations(record: ClusterRecord, operations: RecordedOperat
   return { ...rest, schema: recordSchema, ...(operations && { operations }) };
 }
 
-/** The masters on which a change of an IP address or of the endpoint is unfinished. */
+/** The masters and etcd hosts on which a change of an IP address or of the endpoint is unfinished. */
 export const listMovingMasters = ({ nodes, left: pendingSteps = [] }: ClusterRecord): NodeIdentity[] =>
-  nodes.filter((node) => node.master && pendingSteps.includes(stepId(moveNode, node)));
+  nodes.filter((node) => isControlPlane(node) && pendingSteps.includes(stepId(moveNode, node)));
 
 /** Whether a deployment of the cluster has finished. */
 export const isDeployed = <R extends Pick<ClusterRecord, 'stage'>>(record: R | undefined): record is R & { stage: 'standing' } =>
@@ -177,5 +178,5 @@ export function inRecordedOrder<T extends { readonly name: string }>(
 export const listJoiningNodes = (spec: Pick<ClusterSpec, 'nodes'>, record: Pick<ClusterRecord, 'nodes'>): string[] =>
   spec.nodes.map(({ name }) => name).filter((name) => identityOf(record, name)?.joined !== true);
 
-/** Whether the join of a master has begun and not ended. */
-export const hasJoiningMaster = ({ nodes }: ClusterRecord): boolean => nodes.some(({ master, joined }) => master && !joined);
+/** Whether the join of a master or an etcd host has begun and not ended. */
+export const hasJoiningMaster = ({ nodes }: ClusterRecord): boolean => nodes.some((node) => isControlPlane(node) && !node.joined);

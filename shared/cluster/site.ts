@@ -18,6 +18,8 @@ import type { Nic, HostFacts } from '../model/facts.ts';
 import type { NodeIdentity } from '../model/identity.ts';
 import type { ClusterSpec, NodeSpec } from '../spec/cluster-spec.ts';
 import { resolveNode, withHostname, type NamedNode } from '../spec/resolve.ts';
+import { awaitsMemberMove, etcdNodes } from '../spec/roles.ts';
+import { etcdBalancerFiles } from '../components/etcd-balancer/balancer.ts';
 
 /** A node as checks and planner see it: its part of the spec, together with the facts of its host. */
 export interface SiteNode extends NamedNode {
@@ -58,7 +60,7 @@ export interface SurveyedSite {
 /** The input of the preflight checks and the planner: the spec, the hosts' facts and the bundle. */
 export interface Site extends SurveyedSite {
   readonly bundle: BundleManifest;
-  /** The nodes that are only workers. */
+  /** The nodes that are no masters, and so join as workers: also those that run only etcd. */
   readonly workers: readonly SiteNode[];
   /** For root SSH between nodes (`mutualTrust`): each node's public key by its name, `ecdsa-sha2-nistp256 AAAA…`. */
   readonly nodeSshPublicKeys?: ReadonlyMap<string, string> | undefined;
@@ -108,10 +110,14 @@ const newClusterScope: Scope = { kind: 'create', initStarted: false, healthyMast
 const recordedIdentity = (record: ClusterRecord | undefined, name: string): NodeIdentity | undefined =>
   mayHaveData(record) ? identityOf(record, name) : undefined;
 
-/** Resolves a node with its host name: the recorded one, else the one in the spec, else the host's current one. */
+/**
+ * Resolves a node with its host name: the recorded one, else the one in the spec, else the host's current one. A node that has
+ * joined keeps its member, whatever the spec says, until `barque etcd move` takes it out.
+ */
 const resolveNamedNode = (spec: ClusterSpec, node: NodeSpec, identity: NodeIdentity | undefined, current: string): NamedNode => {
   const resolved = resolveNode(spec, node);
-  return identity === undefined ? withHostname(resolved, current) : { ...resolved, hostname: identity.hostname };
+  if (identity === undefined) return withHostname(resolved, current);
+  return { ...resolved, hostname: identity.hostname, etcd: identity.joined ? identity.etcd : resolved.etcd };
 };
 
 export function buildSiteNode(spec: ClusterSpec, node: NodeSpec, facts: HostFacts, record?: ClusterRecord): SiteNode {
@@ -123,6 +129,8 @@ export function buildSiteNode(spec: ClusterSpec, node: NodeSpec, facts: HostFact
   const nodeAddressV6 = spec.network.dualStack === true ? (node.nodeAddressV6 ?? detectIpv6Address(node, facts)) : undefined;
   return {
     ...namedNode,
+    // the record learns of a member that was moved out only when all are
+    ...(awaitsMemberMove(spec, namedNode) && facts.present.includes(etcdBalancerFiles.pod) && { etcd: false }),
     ...(nodeAddressV6 !== undefined && { nodeAddressV6 }),
     facts,
     nic,
@@ -131,14 +139,15 @@ export function buildSiteNode(spec: ClusterSpec, node: NodeSpec, facts: HostFact
   };
 }
 
-/** Combines the spec with the facts of its hosts; `facts` must have an entry for every node. */
+/** Combines the spec with the facts of its hosts; `facts` must have an entry for every node that was reached. */
 export function assembleSurveyedSite(
   spec: ClusterSpec,
   cluster: string,
   facts: ReadonlyMap<string, HostFacts>,
   record?: ClusterRecord,
+  reached: readonly NodeSpec[] = spec.nodes,
 ): SurveyedSite {
-  const nodeSpecs = mayHaveData(record) ? inRecordedOrder(spec.nodes, record) : spec.nodes;
+  const nodeSpecs = mayHaveData(record) ? inRecordedOrder(reached, record) : reached;
   const nodes = nodeSpecs.map((node) => {
     const found = facts.get(node.name);
     if (!found) throw new Error(`no facts of ${node.name}`);
@@ -166,9 +175,9 @@ export function assembleSite(
   { record, scope = newClusterScope, first: preferredMaster }: KnownCluster = {},
 ): Site {
   const isUnreachable = ({ name }: NodeSpec) => !facts.has(name) && recordedIdentity(record, name) !== undefined;
-  const reached = { ...spec, nodes: spec.nodes.filter((node) => !isUnreachable(node)) };
+  const reached = spec.nodes.filter((node) => !isUnreachable(node));
   const surveyed = {
-    ...assembleSurveyedSite(reached, cluster, facts, record),
+    ...assembleSurveyedSite(spec, cluster, facts, record, reached),
     spec: withDetectedIpv6(withFrozenDualStack(spec, undefined), facts),
   };
   const primaryMaster = surveyed.masters.find(({ name }) => name === preferredMaster) ?? surveyed.masters[0];
@@ -207,6 +216,12 @@ export function excludeNodes<S extends Pick<Site, 'nodes' | 'masters' | 'workers
     first: [first, ...masters].find(remains) ?? first,
     unreachable: [...unreachable, ...nodes.filter(isExcluded)],
   };
+}
+
+/** The node that changes etcd's members: a load balancer may lead to the very member that is removed. */
+export function firstMember({ first, nodes }: Pick<Site, 'first' | 'nodes'>): SiteNode {
+  const members = etcdNodes({ nodes: [first, ...nodes] });
+  return members.find((node) => node === first || node.identity !== undefined) ?? members[0] ?? first;
 }
 
 /** Whether a node joins an existing cluster. */

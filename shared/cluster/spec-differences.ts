@@ -45,8 +45,9 @@ const clusterSettings = (spec: ClusterSpec): object => ({
 
 /** A node with the cluster's settings applied. Its roles say whether it is a master or a worker. */
 const nodeSettings = (spec: ClusterSpec, node: NodeSpec): object => ({
-  ...omit(resolveNode(spec, node), ['name', 'master', 'worker', 'layout']),
-  roles: [...node.roles].sort(),
+  ...omit(resolveNode(spec, node), ['name', 'master', 'etcd', 'worker', 'layout']),
+  // a master's member is compared with the record, since it depends on the other nodes
+  roles: node.roles.filter((role) => role !== 'etcd' || !node.roles.includes('master')).sort(),
 });
 
 const omit = (value: object, keys: readonly string[]): object =>

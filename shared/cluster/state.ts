@@ -144,8 +144,8 @@ function findUnavailableNodes(hosts: readonly HostView[], identities: readonly N
       const object = objects.get(node.hostname);
       if (object === undefined || object.address !== node.nodeAddress) return unavailable('no-node');
       if (!object.ready) return unavailable('not-ready');
-      if (!node.master) return [];
-      if (!hasAnsweringApi(view)) return unavailable('api-silent');
+      if (node.master && !hasAnsweringApi(view)) return unavailable('api-silent');
+      if (!node.etcd) return [];
       return isServing(view.etcd) && members?.some(({ id }) => id === view.etcd?.id) !== false ? [] : unavailable('etcd-away');
     });
 }

@@ -200,7 +200,9 @@ export interface StatusInput extends Pick<ClusterStatus, 'problems' | 'skipped' 
 export function buildClusterStatus(spec: ClusterSpec, uid: string, input: StatusInput): ClusterStatus {
   const { record, observed, vipHolders, problems, skipped, backups, scheduled, quotas, mounts, expires, usages } = input;
   const findReachedHost = (name: string) => observed.hosts.find(({ host, reached }) => host === name && reached);
-  const resolvedMasters = spec.nodes.map((node) => resolveNode(spec, node)).filter(({ master }) => master);
+  const nodes = spec.nodes.map((node) => resolveNode(spec, node));
+  const resolvedMasters = nodes.filter(({ master }) => master);
+  const members = nodes.filter(({ name, etcd }) => identityOf(record, name)?.etcd ?? etcd);
   const masters = resolvedMasters.map(({ name }) => name);
   const unstartedMembers = observed.hosts.flatMap(({ etcd }) => etcd?.members ?? []).filter(({ name }) => name === '');
   const isUnstartedMember = (address: string) => unstartedMembers.some(({ peerAddresses }) => peerAddresses.includes(address));
@@ -233,7 +235,7 @@ export function buildClusterStatus(spec: ClusterSpec, uid: string, input: Status
       };
     }),
     nodes: observed.hosts.flatMap(({ api }) => (api?.kind === 'answers' ? [api.nodes] : []))[0],
-    etcd: resolvedMasters.map(({ name, nodeAddress }): MemberStatus => {
+    etcd: members.map(({ name, nodeAddress }): MemberStatus => {
       const member = buildMemberStatus(name, findReachedHost(name), quotas?.get(name));
       return member.state === 'silent' && isUnstartedMember(nodeAddress) ? { host: name, state: 'unstarted' } : member;
     }),
@@ -255,7 +257,7 @@ export function buildClusterStatus(spec: ClusterSpec, uid: string, input: Status
       })),
     ...(record?.spec.backup &&
       scheduled && { scheduled: buildScheduleStatus(record.spec.backup, scheduled, isDeployed(record), observed.at) }),
-    etcdDisks: resolvedMasters.flatMap(({ name, storage }) => {
+    etcdDisks: members.flatMap(({ name, storage }) => {
       const disk = findMount(storage.etcd, mounts.get(name) ?? []);
       return disk === undefined ? [] : [{ host: name, free: disk.freeBytes, size: disk.sizeBytes }];
     }),

@@ -70,7 +70,7 @@ export interface Port {
 /** The remote clients of a port, and their purpose. Firewalls are opened for them. */
 export interface Clients {
   /** The senders. `pods` means local pods only: pod traffic to other hosts has its node's source address. */
-  readonly who: readonly ('masters' | 'nodes' | 'pods' | 'anybody')[];
+  readonly who: readonly ('masters' | 'etcd' | 'nodes' | 'pods' | 'anybody')[];
   /** The purpose of the traffic. */
   readonly why: LocalizedText;
 }

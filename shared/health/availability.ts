@@ -35,7 +35,7 @@ const affectedByCode: Partial<Record<ProblemCode, Capability>> = {
 };
 
 const affectedByName: readonly (readonly [RegExp, Capability])[] = [
-  [/^kube-apiserver/, 'api-server'],
+  [/^(kube-apiserver|etcd-balancer)/, 'api-server'],
   [/^kube-scheduler/, 'scheduler'],
   [/^kube-controller-manager/, 'controller-manager'],
   [/etcd/, 'etcd-member'],

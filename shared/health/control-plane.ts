@@ -55,12 +55,12 @@ export function assessComponents(
   };
   const pods = tracked.staticPods.filter((pod) => pod !== 'etcd' && isExpected(examined, manifestPath(layout, pod)));
   return new Map([
-    ...(node.master ? [['etcd', probeResult(isServing(view.etcd), cannotQueryEtcd, 2379)] as const] : []),
+    ...(node.etcd ? [['etcd', probeResult(isServing(view.etcd), cannotQueryEtcd, 2379)] as const] : []),
     ...pods.map((pod) => [pod, assessPod(pod)] as const),
   ]);
 }
 
-/** The flags of a master's etcd member, if they were read. An interrupted repair leaves the manifest in its marker file. */
+/** The flags of a node's etcd member, if they were read. An interrupted repair leaves the manifest in its marker file. */
 export const findEtcdSettings = ({ spec, node, inspection }: ExaminedNode): string | undefined =>
   [etcdSettingsPath(spec, node.layout), stateMarkerFiles.repair]
     .map((path) => inspection.texts.get(path))
@@ -73,14 +73,14 @@ const damageByCause: Readonly<Record<string, EtcdDamage>> = {
 };
 
 /**
- * Diagnoses the data of a master's etcd member. An unresponsive member alone is no evidence of damage: that needs a missing
+ * Diagnoses the data of a node's etcd member. An unresponsive member alone is no evidence of damage: that needs a missing
  * database file or write-ahead log, a matching log line, or a member list without it.
  * @param members as a member with a quorum lists them
  */
 export function diagnoseEtcdDamage(examined: ExaminedNode, members: readonly EtcdMember[] | undefined): EtcdDamage | undefined {
   const { spec, node, view, inspection } = examined;
   const settings = findEtcdSettings(examined);
-  if (!node.master || !usesRecordedDirectory(spec, node, settings)) return undefined;
+  if (!node.etcd || !usesRecordedDirectory(spec, node, settings)) return undefined;
   if ((inspection.files.get(etcdDatabase(node))?.size ?? 0) === 0) return 'missing';
   if (members && !isListedMember(members, node) && !isServing(view.etcd)) return 'removed';
   if (view.etcd !== undefined) return view.etcd.learner ? 'learner' : undefined;

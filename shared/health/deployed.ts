@@ -34,6 +34,8 @@ import type { ApiEvidence, Components, Evidence, HostEvidence, Member } from './
 import type { EtcdDamage } from './problems/cluster.ts';
 import { etcdUnitOrPod } from './tracked.ts';
 import { isPodNotReady } from './workloads.ts';
+import { awaitsMemberMove, etcdNodes, hasSinglePoint, isControlPlane } from '../spec/roles.ts';
+import type { NodeIdentity } from '../model/identity.ts';
 
 /** Everything that was just observed of a deployed cluster. */
 export interface Examination extends ApiEvidence {
@@ -139,16 +141,17 @@ function describeDeployed(examination: Examination): Evidence & { readonly compo
   const addOns = { spec, workloads, nodes, readyNodes };
   const { findings: ofAddOns, ...pods } = describeAddOns(addOns);
   const etcdMembers = findMemberList({ hosts: views });
-  const masters = record.nodes.filter(({ master, joined }) => master && joined);
+  const controlPlane = record.nodes.filter((node) => isControlPlane(node) && node.joined);
+  const masters = controlPlane.filter(({ master }) => master);
   const dns = dnsHosts(addOns);
   // a master's kubelet talks only to the local API server; if that is down, the node's pods leave their Services in a minute
   const isKubeletOffline = (host: string) => minor(spec) >= 33 && componentsByHost.get(host)?.get('kube-apiserver') === 'no';
   const plane: ControlPlane = {
-    masters: masters.map(({ name, hostname }) =>
-      assessMaster(examination, name, componentsByHost.get(name), objects.get(hostname)),
+    masters: controlPlane.map((node) =>
+      assessMaster(examination, node, componentsByHost.get(node.name), objects.get(node.hostname)),
     ),
     cuts: listCuts(examination),
-    voters: etcdMembers?.filter(({ learner }) => !learner).length ?? masters.length,
+    voters: etcdMembers?.filter(({ learner }) => !learner).length ?? etcdNodes({ nodes: controlPlane }).length,
     dns: typeof dns === 'string' ? dns : dns.filter((host) => !isKubeletOffline(host)),
   };
   const hosts = described.map(([one, host]) => {
@@ -259,7 +262,7 @@ function withEtcdDamage(
   return { ...host, units, findings: [damaged, ...host.findings] };
 }
 
-/** The etcd members that are not masters of this cluster. */
+/** The etcd members that are not nodes of this cluster. */
 const strangerFindings = ({ nodes }: ClusterRecord, members: readonly EtcdMember[]): Diagnosis[] =>
   members
     .filter(({ peerAddresses }) => !nodes.some(({ nodeAddress }) => peerAddresses.includes(nodeAddress)))
@@ -305,7 +308,7 @@ function pathFindings(
 
 function assessMaster(
   { record, status }: Examination,
-  host: string,
+  { name: host, master, etcd }: NodeIdentity,
   componentHealth: Components | undefined,
   object: KubeNode | undefined,
 ): MasterComponentHealth {
@@ -318,9 +321,12 @@ function assessMaster(
   );
   const inPool = inPools.includes('yes') ? 'yes' : inPools.includes('unknown') ? 'unknown' : 'no';
   const forwarder = pods.find(({ forwards }) => forwards);
+  const votes = etcd ? healthOf('etcd') : 'no'; // its member counts towards quorum
+  if (!master)
+    return { host, votes, apiServer: 'no', scheduler: 'no', controllerManager: 'no', takesTraffic: 'no', forwards: 'no' };
   return {
     host,
-    votes: healthOf('etcd'), // its member counts towards quorum
+    votes,
     apiServer: healthOf('kube-apiserver'),
     scheduler: healthOf('kube-scheduler'),
     controllerManager: healthOf('kube-controller-manager'),
@@ -361,7 +367,8 @@ function maintenanceFindings(
   const obstacles = canAutoRenew(spec.kubernetes.version, spec.certificates.validity.leaves) ? [] : ['version'];
   const backupsUnknownOn = nodes.filter(({ node }) => scheduled?.unknown?.includes(node.name));
   const { balancer = '' } = resolveEndpoint(spec.endpoint);
-  const isRedundant = recorded.filter(({ master, joined }) => master && joined).length >= 3;
+  const isRedundant = !hasSinglePoint(recorded.filter(({ joined }) => joined));
+  const toMove = nodes.filter(({ node }) => awaitsMemberMove(spec, node)).map(({ node }) => node.name);
   return [
     ...when(isRedundant && balancer !== '', () => advice('redundancy', problem('health.balancer-unseen', { address: balancer }))),
     ...when(condition?.kind === 'upgrade-paused', () =>
@@ -370,6 +377,7 @@ function maintenanceFindings(
     ...backupsUnknownOn.map(({ node }) =>
       unknown(maintenance, problem('health.not-observed', { what: barqueFiles.backups }, { host: node.name })),
     ),
+    ...when(toMove.length > 0, () => advice(maintenance, problem('etcd.move-pending', { hosts: toMove }))),
     ...when(!spec.backup, () => advice(maintenance, problem('health.backups-off', {}))),
     ...when(spec.certificates.autoRenew !== true, () => advice(maintenance, problem('health.renewal-off', { obstacles }))),
     ...when(hosts.length > 0, () => advice(maintenance, problem('drift.no-baseline', { hosts: hosts.slice(0, 20) }))),

@@ -125,10 +125,10 @@ export const etcdDatabase = ({ storage }: SiteNode): string => `${storage.etcd}/
 export const etcdWalDirectory = ({ storage }: SiteNode): string => `${storage.etcd}/member/wal`;
 
 /** The directories with the cluster's data on a node. */
-export const dataDirectories = ({ storage, master }: SiteNode): string[] => [
+export const dataDirectories = ({ storage, etcd }: SiteNode): string[] => [
   storage.containerd,
   storage.kubelet,
-  ...(master ? [storage.etcd] : []),
+  ...(etcd ? [storage.etcd] : []),
 ];
 
 /** The name of the unit that would mount a path (systemd-escape --path). */

@@ -4,6 +4,7 @@ import type { Observed } from '../model/observed.ts';
 import { problem } from '../problems/problem.ts';
 import { critical, type Diagnosis, when } from './diagnosis.ts';
 import type { Evidence } from './evidence.ts';
+import { etcdNodes } from '../spec/roles.ts';
 
 /** Whether a finding says that its host's etcd member will not come back by itself. */
 const losesMember = ({ problem: { code, params } }: Diagnosis): boolean =>
@@ -32,6 +33,6 @@ export function returnedMasterFindings(observed: Observed, record: ClusterRecord
     .filter(({ newest }) => newest.uid === undefined || newest.uid === record.seen?.uid)
     .flatMap((lineage) => (isFromBeforeRestore(lineage.newest, record) ? lineage.hosts : []));
   // if all masters have such data, someone has put it there
-  const isSome = hosts.length > 0 && hosts.length < record.nodes.filter(({ master }) => master).length;
+  const isSome = hosts.length > 0 && hosts.length < etcdNodes(record).length;
   return when(isSome, () => critical('works', problem('health.masters-returned', { hosts })));
 }

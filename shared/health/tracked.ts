@@ -19,6 +19,8 @@ import { startupProbePatches } from '../templates/startup-probes.ts';
 import { sysctlFile } from '../templates/sysctl.ts';
 import { serviceRouteUnit } from '../templates/ipv6-service-route.ts';
 import { unmanagedNics } from '../templates/unmanaged-nics.ts';
+import { isControlPlane } from '../spec/roles.ts';
+import { etcdBalancer, etcdBalancerFiles } from '../components/etcd-balancer/balancer.ts';
 
 /** A file that Barque or kubeadm wrote on a node, and that the health check tracks for drift. */
 export interface TrackedFile {
@@ -50,7 +52,7 @@ export interface TrackedResources {
 
 export const etcdUnitOrPod = ({ etcd }: ClusterSpec, { etcdUnit }: HostLayout): string =>
   etcd.topology === 'external' ? etcdUnit : 'etcd';
-/** The file with the flags of a master's etcd member. */
+/** The file with the flags of a node's etcd member. */
 export const etcdSettingsPath = (spec: ClusterSpec, host: HostLayout): string =>
   spec.etcd.topology === 'external' ? etcdFilesOn(spec, host).environment : manifestPath(host, 'etcd');
 
@@ -99,9 +101,9 @@ function trackedForSpec(spec: ClusterSpec, node: SiteNode, hasSkippedSteps: bool
   const files = [
     ...nodeFiles(spec, node),
     ...listLeafCertificates({ spec, nodes: [node] }).flatMap((leaf) => leafFiles(spec, leaf)),
-    ...(node.master
-      ? [...masterFiles(spec), ...endpointFiles, ...unlessSkipped(skippableFiles(spec))]
-      : unlessSkipped(endpointFiles)),
+    ...(isControlPlane(node) ? etcdTrackedFiles(spec, node) : []),
+    ...(node.master ? [...masterFiles(spec), ...endpointFiles] : unlessSkipped(endpointFiles)),
+    ...unlessSkipped(skippableFiles(spec, node)),
   ];
   const units = [
     runtime,
@@ -118,6 +120,7 @@ function trackedForSpec(spec: ClusterSpec, node: SiteNode, hasSkippedSteps: bool
     units: units.filter((unit) => files.some(({ path }) => path === unitPath(unit))),
     staticPods: [
       ...(node.master ? [...(isStacked ? ['etcd'] : []), ...controlPlanePods] : []),
+      ...(node.master && !node.etcd ? [etcdBalancer.name] : []),
       ...endpointPods.map(({ name }) => name),
     ],
   };
@@ -157,20 +160,26 @@ function nodeFiles(spec: ClusterSpec, { facts }: SiteNode): TrackedFile[] {
   ];
 }
 
-function masterFiles(spec: ClusterSpec): TrackedFile[] {
-  const hardened = apiServerFiles(spec).resources;
-  const etcd =
-    spec.etcd.topology === 'external'
+/** The files of a node's member, or of the load balancer in its place. */
+function etcdTrackedFiles(spec: ClusterSpec, node: SiteNode): TrackedFile[] {
+  const etcd = !node.etcd
+    ? [
+        ...config(etcdBalancer.name, etcdBalancerFiles.config, etcdBalancerFiles.pod),
+        ...caCertificate('kube-apiserver', etcdFiles(spec).ca),
+      ]
+    : spec.etcd.topology === 'external'
       ? [
           ...binaries(layout.etcdUnit, etcdBinaryName),
           ...config(layout.etcdUnit, etcdSettingsPath(spec, layout), unitPath(layout.etcdUnit)),
           ...caCertificate(layout.etcdUnit, etcdFiles(spec).ca),
         ]
       : [...config('etcd', etcdSettingsPath(spec, layout)), ...caCertificate('etcd', `${pki}/etcd/ca.crt`)];
+  return [...etcd, ...binaries(undefined, 'etcdctl'), ...optional(binaries(undefined, 'etcdutl'))];
+}
+
+function masterFiles(spec: ClusterSpec): TrackedFile[] {
+  const hardened = apiServerFiles(spec).resources;
   return [
-    ...etcd,
-    ...binaries(undefined, 'etcdctl'),
-    ...optional(binaries(undefined, 'etcdutl')),
     ...controlPlanePods.flatMap((pod) => config(pod, manifestPath(layout, pod))),
     ...caCertificate('kube-apiserver', `${pki}/front-proxy-ca.crt`),
     ...credential('kube-apiserver', `${pki}/sa.key`, `${pki}/sa.pub`),
@@ -188,23 +197,23 @@ function masterFiles(spec: ClusterSpec): TrackedFile[] {
 }
 
 /** The files of the deployment steps that the user may skip: the backup and renewal timers, and the registry. */
-function skippableFiles(spec: ClusterSpec): TrackedFile[] {
+function skippableFiles(spec: ClusterSpec, node: SiteNode): TrackedFile[] {
   const timerFiles = ({ script, service, timer }: typeof scheduledBackups | typeof autoRenewal): TrackedFile[] =>
     config(timer, script, unitPath(service), unitPath(timer));
   const etcdKey = spec.etcd.topology === 'external' ? autoRenewal.etcdAuthorityKey : `${pki}/etcd/ca.key`;
   const renewal = [
     ...timerFiles(autoRenewal),
     ...config(autoRenewal.timer, autoRenewal.kubeadmConfig),
-    ...credential(autoRenewal.timer, `${pki}/front-proxy-ca.key`, etcdKey),
+    ...credential(autoRenewal.timer, ...(node.master ? [`${pki}/front-proxy-ca.key`] : []), etcdKey),
   ];
   const registry = [
     ...binaries(layout.registryUnit, registryBinaryName),
     ...config(layout.registryUnit, `${layout.registry}/config.yaml`, unitPath(layout.registryUnit)),
   ];
   return [
-    ...(spec.backup ? timerFiles(scheduledBackups) : []),
-    ...(spec.certificates.autoRenew === true ? renewal : []),
-    ...(resolveRegistry(spec.registry).tls ? registry : []),
+    ...(node.etcd && spec.backup ? timerFiles(scheduledBackups) : []),
+    ...(isControlPlane(node) && spec.certificates.autoRenew === true ? renewal : []),
+    ...(node.master && resolveRegistry(spec.registry).tls ? registry : []),
   ];
 }
 

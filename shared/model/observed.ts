@@ -87,9 +87,9 @@ export const hostView = z.strictObject({
   /** Whether kubeadm was started on it for this cluster. */
   kubeadmStarted: z.boolean(),
   machineId: z.string().max(4096).optional(),
-  /** Only for masters. */
+  /** Only for a node that runs a member. */
   etcd: etcdView.optional(),
-  /** On a master: paths of certificates that have expired or are not valid yet, by the local machine's clock. */
+  /** On a master or an etcd host: paths of certificates that have expired or are not valid yet, by the local machine's clock. */
   expired: z.array(text).max(10).optional(),
   api: apiView.optional(),
 });

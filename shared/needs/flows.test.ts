@@ -4,7 +4,9 @@ import { clusterSpec, type ClusterSpec } from '../spec/cluster-spec.ts';
 import { flowsToRole } from './flows.ts';
 
 const flows = (role: 'master' | 'worker', spec: ClusterSpec) =>
-  flowsToRole(role, spec, 2222).map(({ protocol, port = '', clients }) => `${protocol} ${port} from ${clients.who.join(', ')}`);
+  flowsToRole({ master: role === 'master', etcd: role === 'master' }, spec, 2222).map(
+    ({ protocol, port = '', clients }) => `${protocol} ${port} from ${clients.who.join(', ')}`,
+  );
 
 test('masters accept API traffic from anywhere, and etcd and VRRP only from each other', () => {
   expect(flows('worker', buildTestSpec())).toEqual(['tcp 10250 from nodes, pods', 'udp 8472 from nodes']);

@@ -2,6 +2,7 @@ import { resolveEndpoint, resolveNetwork } from '../components/chosen.ts';
 import type { Clients } from '../components/component.ts';
 import type { ClusterSpec, Role } from '../spec/cluster-spec.ts';
 import { listeningPorts } from '../spec/ports.ts';
+import { type ControlPlaneRoles, plainWorker } from '../spec/roles.ts';
 
 /** Inbound traffic that a host's firewall must allow. */
 export type Flow = { readonly clients: Clients } & (
@@ -11,22 +12,22 @@ export type Flow = { readonly clients: Clients } & (
 );
 
 /** All traffic that hosts of a role must be able to receive. @param sshPort where the host's sshd listens */
-export function flowsToRole(role: Role, spec: ClusterSpec, sshPort: number): readonly Flow[] {
+export function flowsToRole(roles: ControlPlaneRoles, spec: ClusterSpec, sshPort: number): readonly Flow[] {
   // in `clients`, `who` are the senders and `why` is the purpose; `mutualTrust` is root SSH between nodes
   const { time, mutualTrust, endpoint, network } = spec;
-  const ports = listeningPorts(role, spec).flatMap(({ protocol, port, clients }) =>
+  const ports = listeningPorts(roles, spec).flatMap(({ protocol, port, clients }) =>
     clients ? [{ protocol, port, clients }] : [],
   );
   return [
     ...ports,
-    ...(role === 'master' && resolveEndpoint(endpoint).vrrp
+    ...(roles.master && resolveEndpoint(endpoint).vrrp
       ? [{ protocol: 'vrrp', clients: { who: ['masters'], why: vrrpReason } } as const]
       : []),
     ...(resolveNetwork(network.plugin).ipip === true
       ? [{ protocol: 'ipip', clients: { who: ['nodes'], why: ipipReason } } as const]
       : []),
     // open on every master, because another master becomes the NTP server when the first is removed
-    ...(role === 'master' && (time.source === 'masters' || time.source === 'first-master')
+    ...(roles.master && (time.source === 'masters' || time.source === 'first-master')
       ? [{ protocol: 'udp', port: 123, clients: { who: ['nodes'], why: ntpReason } } as const]
       : []),
     ...(mutualTrust ? [{ protocol: 'tcp', port: sshPort, clients: { who: ['nodes'], why: sshReason } } as const] : []),
@@ -39,7 +40,7 @@ export function flowsToRole(role: Role, spec: ClusterSpec, sshPort: number): rea
  */
 export const ipv6Flows = (spec: ClusterSpec): readonly Extract<Flow, { port: number }>[] =>
   spec.network.dualStack === true
-    ? listeningPorts('worker', spec).flatMap(({ protocol, port, clients, dualStack }) =>
+    ? listeningPorts(plainWorker, spec).flatMap(({ protocol, port, clients, dualStack }) =>
         dualStack && clients ? [{ protocol, port, clients }] : [],
       )
     : [];

@@ -3,6 +3,8 @@ import { resolveApplication, findChoice, endpointChoices, componentImages, resol
 import { listManifestPods } from '../components/bundled-manifest.ts';
 import type { BundleManifest } from '../model/bundle.ts';
 import type { ClusterSpec } from '../spec/cluster-spec.ts';
+import { hasMasterWithoutMember } from '../spec/roles.ts';
+import { etcdBalancerImage } from '../components/etcd-balancer/balancer.ts';
 
 /**
  * The images of the CNI and the applications, by repository or name.
@@ -42,7 +44,7 @@ export function imagesForNode(
     r.scheduler,
     ...commonImages,
     ...(etcd.topology === 'stacked' ? [r.etcd] : []),
-    ...endpointImages,
+    ...new Set([...endpointImages, ...(hasMasterWithoutMember(spec) ? [etcdBalancerImage] : [])]),
   ];
 }
 

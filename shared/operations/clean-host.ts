@@ -23,6 +23,7 @@ import { kubernetesPaths, type OwnedPaths, installationPaths, statePaths } from 
 import type { ObservedCluster } from './operation.ts';
 import type { SnapshotRescue } from './scheduled-snapshots.ts';
 import { removalPhase } from '../plan/phases.ts';
+import { isControlPlane } from '../spec/roles.ts';
 
 const cleanUp = (what: NoLeftoversResource['what'], ...targets: string[]): NoLeftoversResource => ({
   kind: 'no-leftovers',
@@ -61,7 +62,7 @@ export function cleanHostSteps(
   const step = { phase: removalPhase, node } as const;
   const backups: Resource[] = deletable.has(node.name)
     ? [cleanUp('tree', layout.backups, '*.db', '*.part')]
-    : node.master
+    : isControlPlane(node)
       ? [
           { kind: 'moved-path', from: layout.backups, to: preservedBackupsPath(cluster) },
           cleanUp('tree', preservedBackupsPath(cluster), '*.part'),

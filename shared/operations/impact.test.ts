@@ -27,6 +27,7 @@ function impactOf(request: AnyRequest, steps: PlanFacts['steps'] = [], facts: Pa
     isNewCluster: false,
     isAllAtOnce: false,
     typicalSeconds: 30,
+    etcdHosts: facts.masters ?? ['m1', 'm2', 'm3'],
     ...facts,
   };
   const impact = operationOf(request).impact?.(request, plan);

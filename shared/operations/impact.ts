@@ -33,6 +33,8 @@ export interface PlanFacts {
   readonly steps: readonly Pick<Step, 'id' | 'title' | 'phase' | 'host' | 'risk'>[];
   /** The names of the masters that the run reaches. */
   readonly masters: readonly string[];
+  /** The same for the hosts with an etcd member. */
+  readonly etcdHosts: readonly string[];
   /** Whether the run backs up etcd. `steps` does not tell: saving a snapshot has no diff before the snapshot exists. */
   readonly takesBackup: boolean;
   /** Whether the run creates the cluster. */
@@ -95,13 +97,13 @@ export const lostByDrain = ({ losePods }: { readonly losePods?: boolean | undefi
     : { en: 'The emptyDir data of evicted pods.', zh: '被驱逐 Pod 的 emptyDir 数据。' };
 
 /** What a rolling restart of the control plane means for the API. With fewer than three members, etcd loses its quorum. */
-export const rollingApiRestart = ({ masters }: Pick<PlanFacts, 'masters'>): LocalizedText =>
-  masters.length < 3
+export const rollingApiRestart = (plan: Pick<PlanFacts, 'masters' | 'etcdHosts'>): LocalizedText =>
+  lacksRedundancy(plan)
     ? { en: 'The API is unavailable while a master restarts its control plane.', zh: 'master 重启控制平面期间 API 不可用。' }
     : { en: 'The API servers restart one at a time, so the API stays available.', zh: 'API server 逐个重启，API 保持可用。' };
 
 /** What new certificates on the masters mean for the API. */
-export const controlPlaneRestarts = (plan: Pick<PlanFacts, 'masters' | 'isAllAtOnce'>): LocalizedText =>
+export const controlPlaneRestarts = (plan: Pick<PlanFacts, 'masters' | 'etcdHosts' | 'isAllAtOnce'>): LocalizedText =>
   plan.isAllAtOnce
     ? {
         en: 'All masters restart their control plane at once, and the API is unavailable meanwhile.',
@@ -164,4 +166,9 @@ export function nameGuard(
   const { risks, typeCluster, typeNode } = messages[language];
   const request = node === undefined ? typeCluster(cluster) : typeNode(node);
   return risk && { name: node ?? cluster, isNode: node !== undefined, prompt: `${risks[risk]}${request}` };
+}
+
+/** Whether the API depends on a single host. */
+export function lacksRedundancy({ masters, etcdHosts }: Pick<PlanFacts, 'masters' | 'etcdHosts'>): boolean {
+  return masters.length < 2 || etcdHosts.length < 3;
 }

@@ -18,6 +18,7 @@ import type { QueryResultLookup, HostQuery } from './queries.ts';
 import type { ClusterCondition } from '../cluster/condition.ts';
 import type { UnfinishedTraits } from './unfinished/declaration.ts';
 import type { RunEvent } from './run/event.ts';
+import type { ControlPlaneRoles } from '../spec/roles.ts';
 
 /**
  * Whether an operation begins with a backup. `required`: it is refused without one. `if-etcd-answers`: the same, unless no etcd
@@ -100,7 +101,7 @@ export interface Planner<Request, Result extends PlannedOperation = PlannedOpera
   /** The nodes that the operation targets, even if they are in the spec but have not joined. They must be reachable. */
   readonly targetNodes?: (request: Request) => readonly string[];
   /** Whether it also concerns a node whose join has begun and not finished. That node may be unreachable. */
-  readonly includesJoiningNodes?: (request: Request, node: { readonly master: boolean }) => boolean;
+  readonly includesJoiningNodes?: (request: Request, node: ControlPlaneRoles) => boolean;
   /** Target nodes that have joined the cluster may be unreachable. */
   readonly allowsUnreachableTargets?: true;
   /** Hosts may be booting, so the operation waits for those that do not answer yet. */

@@ -9,6 +9,7 @@ export { drillOperation as drill } from './drill/definition.ts';
 export { extendCaOperation as 'extend-ca' } from './ca-change/definition.ts';
 export { removeNodeOperation as leave } from './remove-node/definition.ts';
 export { moveOperation as move } from './move/definition.ts';
+export { moveEtcdOperation as 'move-etcd' } from './move-etcd/definition.ts';
 export { moveNodesOperation as 'move-nodes' } from './move/rolling/definition.ts';
 export { maintenanceOperation as 'node-maintenance' } from './node-maintenance/definition.ts';
 export { patchOperation as patch } from './patch/definition.ts';

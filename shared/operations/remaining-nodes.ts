@@ -21,6 +21,8 @@ import type { ObservedCluster } from './operation.ts';
 import { arch as architecture } from '../model/scalars.ts';
 import { updateEndpointHosts } from './planner/endpoint-hosts.ts';
 import { removalPhase } from '../plan/phases.ts';
+import { etcdBalancers } from './planner/etcd-balancer.ts';
+import { renewalTimers } from './planner/auto-renewal.ts';
 
 /**
  * Builds the planner's input (`Site`: spec, host facts and bundle) from the existing cluster, without the nodes being removed.
@@ -79,7 +81,14 @@ function placeholderManifest(spec: ClusterSpec): BundleManifest {
 
 /** The steps whose configuration files list other nodes. */
 const stepsListingNodes = (site: Site, removesMasters: boolean): (StepDraft & { readonly membership: MembershipResources })[] =>
-  [...prepare(site), ...packages(site), ...endpoint(site), ...finalCleanupSteps(site)].flatMap((draft) => {
+  [
+    ...prepare(site),
+    ...packages(site),
+    ...etcdBalancers(site),
+    ...endpoint(site),
+    ...renewalTimers(site),
+    ...finalCleanupSteps(site),
+  ].flatMap((draft) => {
     const { membership } = draft;
     return membership && (membership.dependsOn === 'nodes' || (membership.dependsOn === 'masters' && removesMasters))
       ? [{ ...draft, membership }]
@@ -120,7 +129,9 @@ export function listStepsMissedByUnreachableNodes(site: Site, removesMasters: bo
   if (unreachable.length === 0) return [];
   const drafts = stepsListingNodes(site, removesMasters);
   const missed = unreachable.flatMap((node) => {
-    const kinds = drafts.filter((draft) => draft.node.master === node.master).map(({ kind }) => kind);
+    const kinds = drafts
+      .filter((draft) => draft.node.master === node.master && (draft.kind !== core.etcdBalancer || !node.etcd))
+      .map(({ kind }) => kind);
     return [core.prepare, ...kinds].map((kind) => stepId(kind, node));
   });
   const trustStepIds = nodeSshKeys === undefined ? [] : [...nodes, ...unreachable].map((node) => stepId(core.trust, node));

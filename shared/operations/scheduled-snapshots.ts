@@ -9,6 +9,7 @@ import type { ObservedCluster } from './operation.ts';
 import { linkCommand, snapshotPath, testOn } from './planner/snapshot/steps.ts';
 import type { StepDraft } from './planner/step.ts';
 import type { HostQuery, QueryResultLookup } from './queries.ts';
+import { isControlPlane } from '../spec/roles.ts';
 
 export interface SnapshotRescue {
   /** They copy the newest snapshot into the workspace. They come first, so that a failure leaves the nodes untouched. */
@@ -18,9 +19,8 @@ export interface SnapshotRescue {
 }
 
 const listingQuery = ({ name }: SiteNode): HostQuery => ({ host: name, argv: scheduledBackupsQuery });
-const mastersAmong = (nodes: readonly SiteNode[]): SiteNode[] => nodes.filter(({ master }) => master);
 
-export const snapshotQueries = (nodes: readonly SiteNode[]): HostQuery[] => mastersAmong(nodes).map(listingQuery);
+export const snapshotQueries = (nodes: readonly SiteNode[]): HostQuery[] => nodes.filter(isControlPlane).map(listingQuery);
 
 /** Lets the snapshots of these nodes be deleted only if the workspace has, or gets, one that is as new as all of them. */
 export function rescueSnapshots(
@@ -30,7 +30,7 @@ export function rescueSnapshots(
   { skipBackup = false }: { readonly skipBackup?: boolean | undefined },
 ): SnapshotRescue {
   const { backups, observed } = cluster;
-  const masters = mastersAmong(nodes).filter(({ facts }) => facts.cluster === cluster.cluster);
+  const masters = nodes.filter(isControlPlane).filter(({ facts }) => facts.cluster === cluster.cluster);
   const listings = new Map(masters.map((node) => [node.name, resultOf(listingQuery(node))]));
   const { all, newest = all[0] } = findNewestSnapshot(listings, observed.at);
   const source = masters.find(({ name }) => name === newest?.host);

@@ -33,6 +33,7 @@ export interface StepDraft<Node extends Named = Named> {
  * resources.
  */
 export interface MembershipResources {
+  /** `masters` stands for the etcd hosts too. */
   readonly dependsOn: 'nodes' | 'masters' | 'always';
   readonly resources: readonly Resource[];
   /** Whether a joining node runs this step only after all existing nodes have been updated to include it. */

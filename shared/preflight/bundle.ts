@@ -10,6 +10,7 @@ import type { BundleManifest } from '../model/bundle.ts';
 import type { ClusterSpec } from '../spec/cluster-spec.ts';
 import { archOf } from '../bundle/resources.ts';
 import { problem, type Problem } from '../problems/problem.ts';
+import { isControlPlane } from '../spec/roles.ts';
 
 /** The bundle was built for this Kubernetes version and has everything that the spec needs, for each host's architecture. */
 export const bundle: Check = {
@@ -24,7 +25,7 @@ export const bundle: Check = {
     const isUnsupported = (node: SiteNode) => bundledArches.length > 0 && !bundledArches.includes(archOf(node));
     const arches = [...new Set(nodes.filter((node) => !isUnsupported(node)).map(archOf))];
     const missing = arches.flatMap((arch) => {
-      const hasMasters = nodes.some((node) => node.master && archOf(node) === arch);
+      const hasMasters = nodes.some((node) => isControlPlane(node) && archOf(node) === arch);
       return findMissingParts(manifest, { ...requiredBundleParts(spec, images, hasMasters), arch });
     });
     // each becomes a `refusal`: a blocker that the operator cannot override

@@ -2,6 +2,7 @@ import { problem } from '../problems/problem.ts';
 import { defaultStorage, type NodeStorage } from '../spec/resolve.ts';
 import { type HostCheck, refusal } from './check.ts';
 import { layout } from '../model/layout.ts';
+import { isControlPlane } from '../spec/roles.ts';
 
 /** Residual files that show that a host is or was a node of some cluster. */
 export const residualClusterPaths = [
@@ -43,7 +44,7 @@ export const residualFilesCheck: HostCheck = {
       }
       if (node.facts.cluster !== undefined)
         return [refusal(problem('check.other-cluster', { found: node.facts.cluster, expected: cluster }, { host: node.name }))];
-      const writesEtcdKeys = node.master && spec.etcd.topology === 'external' && spec.etcd.files === 'standard';
+      const writesEtcdKeys = isControlPlane(node) && spec.etcd.topology === 'external' && spec.etcd.files === 'standard';
       const paths = new Set([...residualClusterPaths, ...dataPaths(node.storage), ...(writesEtcdKeys ? etcdKeys : [])]);
       const found = [...paths].filter((path) => node.facts.present.includes(path));
       if (found.length > 0) return [refusal(problem('check.leftovers', { paths: found }, { host: node.name }))];

@@ -10,11 +10,10 @@ export const ports: HostCheck = {
   id: 'ports',
   name: { en: 'Ports', zh: '端口' },
   run: ({ spec, cluster, nodes }) => {
-    const [masterPorts, workerPorts] = [listeningPorts('master', spec), listeningPorts('worker', spec)];
     return nodes
       .filter((node) => node.facts.cluster !== cluster)
       .flatMap((node) =>
-        (node.master ? masterPorts : workerPorts)
+        listeningPorts(node, spec)
           .filter((needed) => node.facts.listeners.some((l) => l.port === needed.port && l.protocol === needed.protocol))
           .map((needed) =>
             refusal(

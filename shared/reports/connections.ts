@@ -2,10 +2,11 @@ import { findEndpointHostType, resolveEndpoint } from '../components/chosen.ts';
 import type { Sheet } from '../contract/documents.ts';
 import type { Language, LocalizedText } from '../model/language.ts';
 import { ipv6ToNumber, isIpv6Address } from '../model/ipv6.ts';
-import { flowsToRole, ipv6Flows } from '../needs/flows.ts';
+import { flowsToRole, ipv6Flows, type Flow } from '../needs/flows.ts';
 import type { Bastion, ClusterSpec } from '../spec/cluster-spec.ts';
 import { apiPort, resolveNode, type ResolvedNode } from '../spec/resolve.ts';
 import { endpointHostAddresses, endpointHostsAsNodes } from '../spec/endpoint-hosts.ts';
+import { wholeControlPlane, plainWorker, etcdNodes, hasEtcdRole } from '../spec/roles.ts';
 
 /** One end of a connection: a named group, with its addresses if the spec has them. */
 interface Peer {
@@ -48,10 +49,11 @@ export function listConnections(spec: ClusterSpec): Connection[] {
   const hosts = spec.nodes.map((node) => resolveNode(spec, node));
   const addresses = (members: readonly ResolvedNode[]) => members.map(({ nodeAddress }) => nodeAddress);
   const masters = peer('masters', 'master 节点', ...addresses(hosts.filter(({ master }) => master)));
+  const etcd = hasEtcdRole(spec) ? peer('etcd hosts', 'etcd 主机', ...addresses(etcdNodes({ nodes: hosts }))) : masters;
   const nodes = peer('all nodes', '全部节点', ...addresses(hosts));
   const { endpoint, registry, time, network } = spec;
   const { vip, virtualService, balancer } = resolveEndpoint(endpoint);
-  const peersByClientGroup = { masters: [masters], nodes: [nodes], pods: [], anybody: [nodes, users] };
+  const peersByClientGroup = { masters: [masters], etcd: [etcd], nodes: [nodes], pods: [], anybody: [nodes, users] };
   const vips = vip === undefined ? [] : [peer('VIP', '虚拟 IP', vip)];
   // undefined unless the endpoint has endpoint hosts (dedicated load balancers)
   const endpointHostKind = findEndpointHostType(endpoint.kind);
@@ -61,11 +63,13 @@ export function listConnections(spec: ClusterSpec): Connection[] {
   const balancers = [balancer ?? virtualService?.address ?? []].flat().map((one) => peer('load balancer', '负载均衡', one));
   // SSH is listed separately, since hosts may have different ports
   const flows = { ...spec, mutualTrust: false };
-  const workerFlows = flowsToRole('worker', flows, 0);
-  const inbound = flowsToRole('master', flows, 0).map(
+  const workerFlows = flowsToRole(plainWorker, flows, 0);
+  const etcdFlows = flowsToRole({ master: false, etcd: true }, flows, 0);
+  const inbound = flowsToRole(wholeControlPlane, flows, 0).map(
     ({ protocol, port, clients: { who: clientGroups, why: purpose } }): Connection => {
       const isApi = port === apiPort(spec) && protocol === 'tcp';
-      const to = workerFlows.some((one) => one.protocol === protocol && one.port === port) ? nodes : masters;
+      const isIn = (some: readonly Flow[]): boolean => some.some((one) => one.protocol === protocol && one.port === port);
+      const to = isIn(workerFlows) ? nodes : isIn(etcdFlows) ? etcd : masters;
       const from =
         isApi && balancers.length > 0
           ? [nodes, ...(endpointHostKind ? endpointHosts : balancers)]

@@ -1,6 +1,8 @@
 import { resolveApplication, resolveEndpoint, resolveNetwork, resolveRegistry } from '../components/chosen.ts';
 import type { Clients, Port } from '../components/component.ts';
 import type { ClusterSpec, Role } from './cluster-spec.ts';
+import { type ControlPlaneRoles, hasMasterWithoutMember } from './roles.ts';
+import { etcdHealthPort } from '../components/etcd-balancer/balancer.ts';
 
 // `who`: the sources that connect to a port; `why`: its purpose, shown to users
 const apiClients: Clients = {
@@ -11,13 +13,18 @@ const kubeletClients: Clients = {
   who: ['nodes', 'pods'],
   why: { en: 'kubelet: logs, exec and metrics', zh: 'kubelet：日志、exec 与监控指标' },
 };
-const etcdClients: Clients = { who: ['masters'], why: { en: 'etcd: status queries to all members', zh: 'etcd：查询各成员状态' } };
-const etcdPeers: Clients = { who: ['masters'], why: { en: 'etcd: peer replication', zh: 'etcd：成员之间的复制' } };
+const etcdClients: Clients = {
+  who: ['masters', 'etcd'],
+  why: { en: 'etcd: status queries to all members', zh: 'etcd：查询各成员状态' },
+};
+const apiServers: Clients = { ...etcdClients, why: { en: 'etcd: the API servers’ requests', zh: 'etcd：API server 的请求' } };
+const etcdBalancers: Clients = { who: ['masters'], why: { en: 'etcd: health checks', zh: 'etcd：健康检查' } };
+const etcdPeers: Clients = { who: ['etcd'], why: { en: 'etcd: peer replication', zh: 'etcd：成员之间的复制' } };
 
 /** Ports that Barque's components listen on, by role (kubernetes.io "Ports and Protocols", etcd's documentation). */
 export function listeningPorts(
-  role: Role,
-  spec: Pick<ClusterSpec, 'endpoint' | 'network' | 'registry' | 'applications'>,
+  { master, etcd }: ControlPlaneRoles,
+  spec: Pick<ClusterSpec, 'endpoint' | 'network' | 'registry' | 'applications' | 'nodes'>,
 ): readonly Port[] {
   const tcp = (port: number, component: string, clients?: Clients): Port => ({
     protocol: 'tcp',
@@ -33,13 +40,19 @@ export function listeningPorts(
     ...resolveNetwork(spec.network.plugin).ports,
     ...spec.applications.flatMap((one) => resolveApplication(one).ports ?? []),
   ];
+  const isBalanced = hasMasterWithoutMember(spec);
   const { apiPort, workerPorts = [] } = resolveEndpoint(spec.endpoint);
-  if (role === 'worker') return [...commonPorts, ...workerPorts];
+  const etcdPorts = [
+    // a master without a member has its load balancer there
+    ...(etcd || master ? [tcp(2379, 'etcd', etcd ? (isBalanced ? apiServers : etcdClients) : undefined)] : []),
+    ...(etcd ? [tcp(2380, 'etcd', etcdPeers)] : []),
+    ...(etcd && isBalanced ? [tcp(etcdHealthPort, 'etcd', etcdBalancers)] : []),
+  ];
+  if (!master) return [...commonPorts, ...workerPorts, ...etcdPorts];
   return [
     ...commonPorts,
     tcp(apiPort, 'kube-apiserver', apiClients),
-    tcp(2379, 'etcd', etcdClients),
-    tcp(2380, 'etcd', etcdPeers),
+    ...etcdPorts,
     tcp(10257, 'kube-controller-manager'),
     tcp(10259, 'kube-scheduler'),
     ...resolveRegistry(spec.registry).ports,

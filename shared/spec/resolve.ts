@@ -2,6 +2,7 @@ import { resolveEndpoint } from '../components/chosen.ts';
 import type { Access, ClusterSpec, NodeSpec } from './cluster-spec.ts';
 import type { HostLayout } from '../model/host-layout.ts';
 import { barqueLayout } from '../model/layout.ts';
+import { type ControlPlaneRoles, wantsMember } from './roles.ts';
 
 /** The paths of one node's data. */
 export interface NodeStorage {
@@ -13,14 +14,12 @@ export interface NodeStorage {
 }
 
 /** A node with the cluster's settings applied to it. */
-export interface ResolvedNode extends Omit<NodeSpec, 'access' | 'storage' | 'nodeAddress'> {
+export interface ResolvedNode extends Omit<NodeSpec, 'access' | 'storage' | 'nodeAddress'>, ControlPlaneRoles {
   /** The address inside the cluster. */
   readonly nodeAddress: string;
   readonly access: Access;
   readonly storage: NodeStorage;
   readonly layout: HostLayout;
-  /** Whether it runs the API server, and therefore etcd. */
-  readonly master: boolean;
   /** Whether it runs normal pods. A master may do so too. */
   readonly worker: boolean;
 }
@@ -65,13 +64,14 @@ export function resolveStorage(spec: Pick<ClusterSpec, 'storage'>, node?: NodeSp
 }
 
 /** The node with its effective login, data paths and node address. Only here is `layout` (the installation paths) chosen. */
-export const resolveNode = (spec: Pick<ClusterSpec, 'access' | 'storage'>, node: NodeSpec): ResolvedNode => ({
+export const resolveNode = (spec: Pick<ClusterSpec, 'access' | 'storage' | 'nodes'>, node: NodeSpec): ResolvedNode => ({
   ...node,
   nodeAddress: node.nodeAddress ?? node.address,
   access: node.access ?? spec.access,
   storage: resolveStorage(spec, node),
   layout: barqueLayout,
   master: node.roles.includes('master'),
+  etcd: wantsMember(spec, node),
   worker: node.roles.includes('worker'),
 });
 

@@ -15,6 +15,7 @@ import { checkAddOnServers } from './server-rules.ts';
 import { checkMergeConflicts } from './merge-conflicts.ts';
 import { endpointHostTypeFor, endpointHostsAsNodes, endpointHostsKey, listedEndpointHosts } from './endpoint-hosts.ts';
 import { checkBlankedValues, checkInlineSecrets, checkPasswordsInMerge, checkSecretReferences } from './secret-rules.ts';
+import { wholeControlPlane, wantsMember } from './roles.ts';
 
 /** Validates a spec across settings, without contacting any host. */
 export const validateSpec = (spec: ClusterSpec): Problem[] => [...validateBaseRules(spec), ...validateAddedRules(spec)];
@@ -49,6 +50,7 @@ export const validateBaseRules = (spec: ClusterSpec): Problem[] =>
     checkLabels,
     checkLogDirectory,
     checkDataDirectories,
+    checkEtcdRole,
     checkStackedEtcdPath,
     checkEtcdFileNames,
     checkKeyAlgorithm,
@@ -215,7 +217,7 @@ function checkApiPort(spec: ClusterSpec): Problem[] {
 
 /** Ports in the spec must not be used by another component of a master, and must not be NodePorts. */
 function checkPortConflicts(spec: ClusterSpec): Problem[] {
-  const all = listeningPorts('master', spec).filter(({ protocol }) => protocol === 'tcp');
+  const all = listeningPorts(wholeControlPlane, spec).filter(({ protocol }) => protocol === 'tcp');
   const others = (port: number, owner: string) => all.filter((other) => other.port === port && other.component !== owner);
   const configured = [
     // an external load balancer has its own port
@@ -287,6 +289,13 @@ function checkLogDirectory(spec: ClusterSpec): Problem[] {
   if (Number(version.split('.')[1]) >= 30) return [];
   const customPath = spec.nodes.map((node) => resolveStorage(spec, node).logs).find((path) => path !== defaultStorage.logs);
   return customPath === undefined ? [] : [problem('spec.logs-version', { path: customPath, version })];
+}
+
+/** kubeadm runs a stacked member on every master, and nowhere else. */
+function checkEtcdRole(spec: ClusterSpec): Problem[] {
+  const { topology } = spec.etcd;
+  if (topology === 'external' || spec.nodes.every((node) => wantsMember(spec, node) === node.roles.includes('master'))) return [];
+  return [problem('spec.choice', { path: 'etcd.topology', found: topology, allowed: ['external (with roles: [etcd])'] })];
 }
 
 /** With stacked etcd, kubeadm chooses the file names. */

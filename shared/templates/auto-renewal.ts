@@ -10,6 +10,7 @@ import { commandLine, quoted } from '../model/text/shell-quoting.ts';
 import { noProxyEnvironment, pathEnvironment } from '../model/text/unit.ts';
 import { yaml } from '../model/text/yaml.ts';
 import { kubeadmApiVersion } from './kubeadm.ts';
+import { hasEtcdRole } from '../spec/roles.ts';
 
 // Sources: `kubeadm certs renew` takes subject, names and purposes from the certificate that it replaces, and `--rootfs` makes it work
 // in another root (cmd/kubeadm/app/phases/certs/renewal/manager.go). etcd reads its certificates for each new connection
@@ -94,6 +95,26 @@ function releaseVipLines({ endpoint }: ClusterSpec): readonly [release: string, 
   ];
 }
 
+const controlPlanePrograms = 'kube-apiserver kube-controller-manager kube-scheduler';
+
+/** Two commands that print the masters' IPv4 addresses. The first needs no API, but holds only if the masters are the members. */
+const listMembers = String.raw`etcd member list | sed -n 's|.*https://\([^:,]*\):2380.*|\1|p'`;
+const listLabelledMasters = String.raw`kube get nodes -l node-role.kubernetes.io/control-plane -o 'jsonpath={.items[*].status.addresses[?(@.type=="InternalIP")].address}' | tr ' ' '\n' | grep -v :`;
+
+const otherMastersAreReady = ({ nodeAddress }: NamedNode): string => `all=$(masters) && [ -n "$all" ] || return
+  for master in $all; do [ "$master" = ${nodeAddress} ] || is_ready "$master" || return; done`;
+
+function restartLines(spec: ClusterSpec, { nodeAddress }: NamedNode): string {
+  const [releaseVip, allowVip] = releaseVipLines(spec);
+  return `trap ${quoted(allowVip)} EXIT
+  if [ "$(masters)" != ${nodeAddress} ]; then
+  ${releaseVip}
+  fi
+  for program in $programs; do restart "$program"; done
+  ${resolveRegistry(spec.registry).tls ? `systemctl try-restart ${layout.registryUnit}` : ':'}
+  within 240 is_ready ${nodeAddress} || fail "the API server is not ready with its new certificates"`;
+}
+
 const DAY = 86_400;
 
 /**
@@ -111,8 +132,9 @@ const DAY = 86_400;
  */
 export function renewalScript(cluster: LeafCluster, node: NamedNode, pki: EtcdClientPki): string {
   const { spec } = cluster;
-  const [releaseVip, allowVip] = releaseVipLines(spec);
   const server = (address: string) => `https://${address}:${apiPort(spec)}`;
+  // a node that runs only etcd has nothing to restart, and only its kubelet's credentials
+  const [programs, kubeconfig] = node.master ? [controlPlanePrograms, layout.adminConf] : ['', layout.kubeletConf];
   return `#!/bin/sh
 # Renews the certificates of this master (Barque). ${autoRenewal.timer} starts this every night and after a boot.
 set -eu
@@ -121,10 +143,10 @@ work=${layout.run}/renewing
 root=$work/root/etc/kubernetes
 # exists from the first changed file until the programs run with all of them
 begun=${autoRenewal.inProgressMarker}
-programs='kube-apiserver kube-controller-manager kube-scheduler'
+programs='${programs}'
 
 etcd() { ${commandLine(['etcdctl', ...etcdctl(pki)])} "$@"; }
-kube() { kubectl --kubeconfig ${layout.adminConf} --cache-dir "$work/cache" --request-timeout=5s "$@"; }
+kube() { kubectl --kubeconfig ${kubeconfig} --cache-dir "$work/cache" --request-timeout=5s "$@"; }
 containers() { ctr -a ${layout.containerdSocket} -n k8s.io "$@"; }
 certs() { kubeadm --rootfs "$work/root" certs "$@" --config /kubeadm.yaml; }
 fail() { echo "$1" | tee "$work/reason" >&2; exit 1; }
@@ -184,12 +206,11 @@ discard() {
   for file; do rm -f "$file.renewed"; done
 }
 
-masters() { etcd member list | sed -n 's|.*https://\\([^:,]*\\):2380.*|\\1|p'; }
+masters() { ${hasEtcdRole(spec) ? listLabelledMasters : listMembers}; }
 is_ready() { kube --server "${server('$1')}" get --raw /readyz; }
 others_are_well() {
   etcd endpoint health --cluster || return
-  all=$(masters) && [ -n "$all" ] || return
-  for master in $all; do [ "$master" = ${node.nodeAddress} ] || is_ready "$master" || return; done
+  ${node.master ? otherMastersAreReady(node) : ':'}
 }
 without_address() { [ -z "$(ip -o addr show to "$1")" ]; }
 running() {
@@ -254,13 +275,7 @@ take_turn() {
   fi
   each use
   sync
-  trap ${quoted(allowVip)} EXIT
-  if [ "$(masters)" != ${node.nodeAddress} ]; then
-  ${releaseVip}
-  fi
-  for program in $programs; do restart "$program"; done
-  ${resolveRegistry(spec.registry).tls ? `systemctl try-restart ${layout.registryUnit}` : ':'}
-  within 240 is_ready ${node.nodeAddress} || fail "the API server is not ready with its new certificates"
+  ${node.master ? restartLines(spec, node) : ':'}
   rm "$begun"
 }
 

@@ -8,13 +8,15 @@ import { etcdFiles } from '../spec/etcd-files.ts';
 import { quotaFlags } from '../spec/etcd-quota.ts';
 import type { NamedNode, Peer } from '../spec/resolve.ts';
 import { pathEnvironment, requiresMounts, unitValue } from '../model/text/unit.ts';
+import { etcdNodes, hasMasterWithoutMember } from '../spec/roles.ts';
+import { etcdHealthPort } from '../components/etcd-balancer/balancer.ts';
 
 // Sources: https://etcd.io/docs/v3.6/op-guide/configuration/ and .../op-guide/security/; every flag has an environment variable.
 
 /** The settings that all members share. */
 export interface EtcdCluster {
-  readonly spec: Pick<ClusterSpec, 'etcd' | 'hardening'>;
-  readonly masters: readonly Peer[];
+  readonly spec: Pick<ClusterSpec, 'etcd' | 'hardening' | 'nodes'>;
+  readonly nodes: readonly NamedNode[];
   /** The cluster's uid, so that members of another cluster are refused. */
   readonly cluster: string;
 }
@@ -29,12 +31,16 @@ export const frequentSnapshots = { 'snapshot-count': '100' } as const;
  * The settings of one member, for this version of etcd (such as 3.6.5). Heartbeat and election timeout keep etcd's defaults of
  * 100 ms and 1000 ms: an election takes 1 to 2 s, and with shorter times a slow disk would cause elections.
  * @param joins whether the member joins an existing cluster; ETCD_INITIAL_CLUSTER is then filled in with the current members when
- * the file is uploaded. Otherwise the member bootstraps etcd with the other masters. etcd reads ETCD_INITIAL_CLUSTER* only at its
+ * the file is uploaded. Otherwise the member bootstraps etcd with the other members. etcd reads ETCD_INITIAL_CLUSTER* only at its
  * first start, so existing members need no change when others join or leave.
  */
 export function etcdEnvironment(etcd: EtcdCluster, node: NamedNode, version: string, joins = false): Content {
   const { ca, server, peer } = etcdFiles(etcd.spec);
   const client = `https://${node.nodeAddress}:2379`;
+  const healthAddresses = [
+    '127.0.0.1',
+    ...(hasMasterWithoutMember(etcd.spec) && node.roles.includes('etcd') ? [node.nodeAddress] : []),
+  ];
   const settings = {
     ...(etcd.spec.etcd.files === 'classic' ? { PEER_NAME: node.hostname, PRIVATE_IP: node.nodeAddress } : {}),
     ETCD_NAME: node.hostname,
@@ -43,8 +49,8 @@ export function etcdEnvironment(etcd: EtcdCluster, node: NamedNode, version: str
     ETCD_ADVERTISE_CLIENT_URLS: client,
     ETCD_LISTEN_PEER_URLS: etcdPeerUrl(node.nodeAddress),
     ETCD_INITIAL_ADVERTISE_PEER_URLS: etcdPeerUrl(node.nodeAddress),
-    ETCD_LISTEN_METRICS_URLS: 'http://127.0.0.1:2381',
-    ETCD_INITIAL_CLUSTER: joins ? deferredInitialCluster(memberName(node)) : initialCluster(etcd.masters.map(memberName)),
+    ETCD_LISTEN_METRICS_URLS: healthAddresses.map((address) => `http://${address}:${etcdHealthPort}`).join(),
+    ETCD_INITIAL_CLUSTER: joins ? deferredInitialCluster(memberName(node)) : initialCluster(etcdNodes(etcd).map(memberName)),
     ETCD_INITIAL_CLUSTER_STATE: joins ? 'existing' : 'new',
     ETCD_INITIAL_CLUSTER_TOKEN: etcd.cluster,
     ETCD_CLIENT_CERT_AUTH: 'true',
@@ -67,7 +73,7 @@ export function etcdEnvironment(etcd: EtcdCluster, node: NamedNode, version: str
 const flagsToEnvironment = (flags: Readonly<Record<string, string>>): Record<string, string> =>
   Object.fromEntries(Object.entries(flags).map(([name, value]) => [`ETCD_${name.toUpperCase().replaceAll('-', '_')}`, value]));
 
-/** The etcd member name and address of a master. */
+/** The etcd member name and address of a node. */
 export const memberName = ({ hostname, nodeAddress }: Pick<Peer, 'hostname' | 'nodeAddress'>): EtcdMemberName => ({
   name: hostname,
   address: nodeAddress,

@@ -203,14 +203,13 @@ export function nodeRegistration(spec: ClusterSpec, node: NamedNode): JsonObject
 
 /** The taints that a node gets when it joins. */
 export function initialTaints(spec: ClusterSpec, { taints, master, worker }: NamedNode): Taint[] {
-  const name = minor(spec) >= 24 ? 'control-plane' : 'master';
-  const controlPlaneTaint = { key: `node-role.kubernetes.io/${name}`, value: '', effect: 'NoSchedule' };
-  return master && !worker ? [controlPlaneTaint, ...taints] : [...taints];
+  const role = !master ? 'etcd' : minor(spec) >= 24 ? 'control-plane' : 'master';
+  return worker ? [...taints] : [{ key: `node-role.kubernetes.io/${role}`, value: '', effect: 'NoSchedule' }, ...taints];
 }
 
 /** A list of taints replaces kubeadm's default, so it is set only if the default is wrong. */
 const taints = (spec: ClusterSpec, node: NamedNode): JsonObject =>
-  node.taints.length === 0 && !(node.master && node.worker)
+  node.taints.length === 0 && node.master !== node.worker
     ? {}
     : { taints: initialTaints(spec, node).map((taint) => ({ ...taint })) };
 
@@ -272,7 +271,7 @@ function clusterConfiguration({ spec, masters }: Cluster): JsonObject {
 }
 
 /**
- * With external etcd, each API server talks only to the member on its own host. Given all three members, its etcd client keeps
+ * With external etcd, each API server talks only to the member on its own host, or to the load balancer in its place. Given all three members, its etcd client keeps
  * using a dead one for up to 40 s (keep-alive 30 s and 10 s); writes were measured to fail until 14 s after a power cut. A master
  * whose member is down fails its health check, and the control plane endpoint fails over to another master.
  */
@@ -338,10 +337,12 @@ export const etcdDirectoryNotEmpty = ({ storage }: NamedNode): string => preflig
 
 /**
  * The preflight errors to ignore on the first attempt: a dedicated file system for etcd is never empty, since it has
- * `lost+found`.
+ * `lost+found`. Before the kubelet runs, nothing answers where a master without a member expects etcd; Barque asks etcd itself.
  */
-export const ignoredOnFirstAttempt = ({ etcd }: ClusterSpec, node: NamedNode, mountPoints: readonly string[]): string[] =>
-  etcd.topology === 'stacked' && mountPoints.includes(node.storage.etcd) ? [etcdDirectoryNotEmpty(node)] : [];
+export const ignoredOnFirstAttempt = ({ etcd }: ClusterSpec, node: NamedNode, mountPoints: readonly string[]): string[] => [
+  ...(etcd.topology === 'stacked' && mountPoints.includes(node.storage.etcd) ? [etcdDirectoryNotEmpty(node)] : []),
+  ...(node.etcd ? [] : ['ExternalEtcdVersion']),
+];
 
 /**
  * The `--ignore-preflight-errors` for retrying an interrupted attempt: exactly the errors that its own residual files and

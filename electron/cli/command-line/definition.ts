@@ -76,7 +76,7 @@ export const groups: readonly CommandGroup[] = [
   { word: 'spec', about: { en: 'create, print or validate a cluster spec', zh: '集群配置：新建、示例、检查' } },
   { word: 'app', about: { en: 'pack, install, update and roll back applications', zh: '打包、安装、更新和回滚应用' } },
   { word: 'node', about: { en: 'remove, replace, cordon, drain or uncordon nodes', zh: '移除、替换、停止调度、排空或恢复节点' } },
-  { word: 'etcd', about: { en: 'defragment etcd', zh: '整理 etcd 碎片' } },
+  { word: 'etcd', about: { en: 'defragment etcd, or move it off the masters', zh: '整理 etcd 碎片，或将其迁出 master' } },
   { word: 'certs', about: { en: 'list and renew certificates; extend or rotate the CAs', zh: '列出、续期证书；延期或轮换 CA' } },
   {
     word: 'tokens',

@@ -301,6 +301,24 @@ export const operationDefinitions: readonly CommandDefinition[] = [
   ),
   define(
     {
+      commandName: 'etcd move',
+      about: {
+        en: 'take the etcd members off the masters, once nodes with the role etcd have joined',
+        zh: '在具有 etcd 角色的节点加入之后，将 etcd 成员迁出 master',
+      },
+      oneOf: ['file', 'workspace'],
+      required: ['bundle'],
+      options: [...connectionOptions, 'bundle', 'allow-unsigned', 'skip-backup', 'dry-run', 'markdown'],
+      json: ['run', 'plan'],
+      examples: ['etcd move -w prod.barque -b k8s.barque', 'etcd move -w prod.barque -b k8s.barque --dry-run'],
+    },
+    operation(({ bundle }, requestedAt) => {
+      if (bundle === undefined) throw missingArgumentError('-b BUNDLE', '-b 离线包');
+      return { operation: 'move-etcd', requestedAt, bundle, accepted: [] };
+    }),
+  ),
+  define(
+    {
       commandName: 'shutdown',
       about: {
         en: 'shut the cluster down gracefully, for example before a planned power outage',

@@ -107,14 +107,22 @@ export function clusterHostsOf(
   const { hosts, unreachable, objects } = cluster;
   const all = hosts.map((observed): AdoptedNode => {
     const { name } = observed.entry;
-    return { name, hostname: name, master: isMaster(observed), layout: observed.layout, observed };
+    return {
+      name,
+      hostname: name,
+      master: isMaster(observed),
+      etcd: observed.entry.roles.includes('etcd'),
+      layout: observed.layout,
+      observed,
+    };
   });
   const masters = all.filter(({ master }) => master);
   const asked =
     all.find(({ observed }) => observed === first) ?? masters.find(({ observed }) => observed.apiServer?.ok) ?? masters[0];
   if (asked === undefined) throw new Error('an observed cluster has a master');
   const names = objects?.nodes.map(({ name }) => name) ?? [];
-  const isLostMaster = (name: string) => unreachable.some(({ entry }) => entry.name === name && entry.roles.includes('master'));
+  const hasLost = (role: 'master' | 'etcd', name: string) =>
+    unreachable.some(({ entry }) => entry.name === name && entry.roles.includes(role));
   return {
     all,
     masters,
@@ -123,7 +131,9 @@ export function clusterHostsOf(
     at: Date.now(),
     nodes: all.filter(({ name }) => names.includes(name)),
     unreachable: names.flatMap((name) =>
-      all.some((host) => host.name === name) ? [] : [{ name, hostname: name, master: isLostMaster(name) }],
+      all.some((host) => host.name === name)
+        ? []
+        : [{ name, hostname: name, master: hasLost('master', name), etcd: hasLost('etcd', name) }],
     ),
     notReady: objects?.nodes.flatMap(({ name, ready }) => (ready ? [] : [name])) ?? [],
     etcdLeader: hosts.find(isEtcdLeader)?.entry.name,

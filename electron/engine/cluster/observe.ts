@@ -22,6 +22,7 @@ import type { Node } from '../node/node.ts';
 import { read, run } from '../node/verbs.ts';
 import { quickKubectl } from './health/kubernetes.ts';
 import { buildNodeFactsQuery, buildSpecFactsQuery } from './survey/survey.ts';
+import { etcdBalancerFiles } from '../../../shared/components/etcd-balancer/balancer.ts';
 
 /** The facts of the hosts, and the state of the cluster on them. */
 export interface Observation {
@@ -35,7 +36,7 @@ const TIMEOUT_SECONDS = 10;
 
 /**
  * Probes the hosts of a spec and queries the cluster's state in the same round trip. Every etcd member and API server is queried
- * directly on its own master. Changes nothing and does not wait: unresponsive members are reported as such.
+ * directly on its own host. Changes nothing and does not wait: unresponsive members are reported as such.
  * @throws {ProblemError} as `Node.request`
  */
 export const observeCluster = (spec: ClusterSpec, fleet: Fleet, signal: AbortSignal): Promise<Observation> =>
@@ -90,15 +91,34 @@ async function observeHost(
   query: FactsQuery,
   signal: AbortSignal,
 ): Promise<{ facts: HostFacts; view: HostView }> {
-  const { master, nodeAddress, storage } = resolveNode(spec, nodeSpec);
+  const { master, etcd, nodeAddress, storage } = resolveNode(spec, nodeSpec);
   const { layout } = node;
   const installationPaths = [...new Set([...residualClusterPaths, `${storage.etcd}/member`])];
-  const paths = [...new Set([...query.paths, ...installationPaths, barqueFiles.completed, layout.etcdutl])];
-  const probed = master
-    ? await probeWith(node, { ...query, paths }, [queryCommand('kubeadm'), ...masterRequests(spec, layout, nodeAddress)], signal)
-    : await probeWith(node, { ...query, paths }, [queryCommand('kubeadm')], signal);
-  const { facts, answers } = probed;
-  const [kubeadm, ...masterResults] = answers;
+  const paths = [
+    ...new Set([
+      ...query.paths,
+      ...installationPaths,
+      barqueFiles.completed,
+      layout.etcdutl,
+      ...(master && !etcd ? [etcdBalancerFiles.pod] : []),
+    ]),
+  ];
+  const [started, ofEtcd] = [queryCommand('kubeadm'), etcdRequests(spec, layout)];
+  // a master that the spec gives no member may still have one
+  const requests = master
+    ? ([started, ...ofEtcd, ...apiRequests(spec, layout, nodeAddress)] as const)
+    : etcd
+      ? ([started, ...ofEtcd] as const)
+      : ([started] as const);
+  const { facts, answers } = await probeWith(node, { ...query, paths }, requests, signal);
+  const [kubeadm, status, list, memberCertificate, api, apiCertificate] = answers;
+  // the load balancer answers with some other host's member
+  const isBalanced = facts.present.includes(etcdBalancerFiles.pod);
+  const member = status && list && !isBalanced ? parseEtcdView(status.output, list.output) : undefined;
+  const expired = [
+    ...(hasExpired(apiCertificate) ? [apiServerCertificate(layout)] : []),
+    ...(hasExpired(memberCertificate) ? [etcdServerFiles(spec, layout).certificate] : []),
+  ];
   return {
     facts,
     view: {
@@ -109,27 +129,15 @@ async function observeHost(
       completed: facts.present.includes(barqueFiles.completed), // the host has the marker of a finished deployment
       kubeadmStarted: kubeadm.state !== 'none',
       machineId: facts.machineId,
-      ...(masterResults.length !== 0 && parseMasterView(spec, layout, masterResults)),
+      ...(api && { api: parseApiView(api) }),
+      ...(member && { etcd: member }),
+      ...(expired.length > 0 && { expired }),
     },
   };
 }
 
-type MasterResults = Results<ReturnType<typeof masterRequests>>;
+const apiServerCertificate = ({ kubernetesPki }: HostLayout): string => `${kubernetesPki}/apiserver.crt`;
 
-/** Parses the responses of a master's own etcd member and API server. */
-function parseMasterView(
-  spec: ClusterSpec,
-  layout: HostLayout,
-  [api, status, list, ...certificates]: MasterResults,
-): Pick<HostView, 'etcd' | 'api' | 'expired'> {
-  const etcd = parseEtcdView(status.output, list.output);
-  const expired = servingCertificates(spec, layout).filter((_, i) => hasExpired(certificates[i]));
-  return { api: parseApiView(api), ...(etcd && { etcd }), ...(expired.length > 0 && { expired }) };
-}
-
-/** The certificates of an API server and of an etcd member. */
-const servingCertificates = (spec: ClusterSpec, layout: HostLayout) =>
-  [`${layout.kubernetesPki}/apiserver.crt`, etcdServerFiles(spec, layout).certificate] as const;
 /** A certificate has only a few thousand bytes. */
 const MAX_CERTIFICATE_BYTES = 64 * 1024;
 
@@ -143,16 +151,18 @@ function hasExpired(pem: Buffer | undefined): boolean {
   }
 }
 
-const masterRequests = (spec: ClusterSpec, layout: HostLayout, nodeAddress: string) => {
+const etcdRequests = (spec: ClusterSpec, layout: HostLayout) => {
   const pki = etcdClientPki(spec, layout);
-  const { etcdctl } = layout;
-  const [server, member] = servingCertificates(spec, layout);
   return [
-    // well above the request timeouts of kubectl's two requests to a hanging API server
-    run(2 * TIMEOUT_SECONDS, quickKubectl(layout, '--server', `https://${nodeAddress}:${apiPort(spec)}`, ...clusterQuery)),
-    run(TIMEOUT_SECONDS, [etcdctl, ...etcdOwnStatusQuery(pki)]),
-    run(TIMEOUT_SECONDS, [etcdctl, ...etcdMembersQuery(pki)]),
-    read(server, MAX_CERTIFICATE_BYTES),
-    read(member, MAX_CERTIFICATE_BYTES),
+    run(TIMEOUT_SECONDS, [layout.etcdctl, ...etcdOwnStatusQuery(pki)]),
+    run(TIMEOUT_SECONDS, [layout.etcdctl, ...etcdMembersQuery(pki)]),
+    read(etcdServerFiles(spec, layout).certificate, MAX_CERTIFICATE_BYTES),
   ] as const;
 };
+
+const apiRequests = (spec: ClusterSpec, layout: HostLayout, nodeAddress: string) =>
+  [
+    // well above the request timeouts of kubectl's two requests to a hanging API server
+    run(2 * TIMEOUT_SECONDS, quickKubectl(layout, '--server', `https://${nodeAddress}:${apiPort(spec)}`, ...clusterQuery)),
+    read(apiServerCertificate(layout), MAX_CERTIFICATE_BYTES),
+  ] as const;

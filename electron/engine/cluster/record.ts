@@ -102,13 +102,14 @@ export function buildNodeIdentity(
   joined: boolean,
   observed: Observed,
 ): NodeIdentity {
-  const { nodeAddress, master, storage } = resolveNode(spec, nodeSpec);
+  const { nodeAddress, master, etcd, storage } = resolveNode(spec, nodeSpec);
   const machineId = observed.hosts.find(({ host }) => host === nodeSpec.name)?.machineId;
   return {
     name: nodeSpec.name,
     hostname: name,
     nodeAddress,
     master,
+    etcd,
     storage,
     ...(machineId !== undefined && { machineId }),
     joined,
@@ -117,11 +118,12 @@ export function buildNodeIdentity(
 
 const identityBuilder =
   (newIds: ReadonlyMap<string, string>) =>
-  ({ name, hostname: host, nodeAddress, master, storage, facts }: SiteNode): NodeIdentity => ({
+  ({ name, hostname: host, nodeAddress, master, etcd, storage, facts }: SiteNode): NodeIdentity => ({
     name,
     hostname: host,
     nodeAddress,
     master,
+    etcd,
     storage,
     machineId: newIds.get(name) ?? facts.machineId,
     joined: false,

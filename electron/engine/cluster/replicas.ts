@@ -13,6 +13,7 @@ import type { Node } from '../node/node.ts';
 import { put, read } from '../node/verbs.ts';
 import { recordText } from '../workspace/record.ts';
 import type { Workspace } from '../workspace/workspace.ts';
+import { isControlPlane } from '../../../shared/spec/roles.ts';
 
 /** Large enough for the record of thousands of nodes. */
 const MAX_FILE_BYTES = 16 * 1024 * 1024;
@@ -82,10 +83,10 @@ export function findNewestReplica(replicas: readonly LoadedReplica[]): LoadedRep
   return replicas.filter((replica) => numberOf(replica) > 0).sort((a, b) => numberOf(b) - numberOf(a))[0];
 }
 
-/** The hosts that hold the record's replicas: the masters, and those of an adopted cluster's external etcd. */
-export const recordedMasterNames = (record: AnyRecord): string[] =>
+/** The hosts that hold the record's replicas: the masters and the etcd hosts. */
+export const listReplicaHosts = (record: AnyRecord): string[] =>
   ('spec' in record
-    ? record.nodes.filter(({ master }) => master)
+    ? record.nodes.filter(isControlPlane)
     : record.hosts.filter(({ roles }) => roles.some((role) => role !== 'worker'))
   ).map(({ name }) => name);
 
@@ -99,7 +100,7 @@ export async function readReplicasOf(
   { nodes }: Pick<Fleet, 'nodes'>,
   signal: AbortSignal,
 ): Promise<Replica[]> {
-  const masters = recordedMasterNames(record);
+  const masters = listReplicaHosts(record);
   if ('spec' in record) return readReplicas(cluster.uid, masters, { nodes }, signal);
   const found = [...nodes]
     .filter(([host]) => masters.includes(host))
@@ -134,7 +135,7 @@ export async function replicate(
   if (latest === undefined) return [];
   // writing it as a `secret` syncs the file to disk and keeps no backup copy
   const write = put(latest.path, 0o600, Buffer.from(latest.text), 'secret');
-  const masters = recordedMasterNames(record);
+  const masters = listReplicaHosts(record);
   const results = await Promise.all(
     [...nodes]
       .filter(({ host }) => masters.includes(host))

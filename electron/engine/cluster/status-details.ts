@@ -13,6 +13,7 @@ import type { Fleet } from '../hosts/fleet.ts';
 import { type CommandResult, type PathState, run, statPaths } from '../node/verbs.ts';
 import { probeEndpointHosts } from './endpoint-hosts.ts';
 import type { Observation } from './observe.ts';
+import { isControlPlane } from '../../../shared/spec/roles.ts';
 
 type StatusDetails = Required<Pick<StatusInput, 'problems' | 'vipHolders' | 'endpointHosts' | 'scheduled' | 'quotas' | 'usages'>>;
 
@@ -32,11 +33,12 @@ export async function collectStatusDetails(
     probeEndpointHosts([spec], fleet.nodes, signal),
     Promise.all(
       spec.nodes.map(async (nodeSpec) => {
-        const { name, storage, master } = resolveNode(spec, nodeSpec);
+        const { name, storage, master, etcd } = resolveNode(spec, nodeSpec);
         const node = fleet.nodes.get(name);
-        const [usage, snapshots, [timer] = []] = (await node?.request(master ? masterRequests : workerRequests, signal)) ?? [];
-        const directories = [storage.containerd, storage.kubelet, ...(master ? [storage.etcd] : [])];
-        return { name, master, directories, usage, snapshots, timer };
+        const [usage, snapshots, [timer] = []] =
+          (await node?.request(master || etcd ? masterRequests : workerRequests, signal)) ?? [];
+        const directories = [storage.containerd, storage.kubelet, ...(etcd ? [storage.etcd] : [])];
+        return { name, master, etcd, directories, usage, snapshots, timer };
       }),
     ),
   ]);
@@ -49,7 +51,7 @@ export async function collectStatusDetails(
   return {
     vipHolders: address === undefined ? [] : findHolders(address, candidates),
     endpointHosts,
-    scheduled: summarizeSchedule(masters, observation),
+    scheduled: summarizeSchedule(nodes.filter(isControlPlane), observation),
     quotas: await queryQuotas(fleet, observation, signal),
     usages: new Map(
       nodes.map(({ name, usage, directories }) => {

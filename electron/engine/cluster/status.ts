@@ -21,7 +21,7 @@ import { type ClusterRecord, isDeployed } from '../../../shared/cluster/record.t
 import { assessDeployed, type Assessment, type Examination } from '../../../shared/health/deployed.ts';
 import { checkRecordIsCurrent, unknownGenerations, withUnitedOperations } from '../../../shared/cluster/generation.ts';
 import { describeUnfinished, listOpenRuns } from '../../../shared/operations/unfinished/rules.ts';
-import { findNewestReplica, type LoadedReplica, readReplicas, recordedMasterNames } from './replicas.ts';
+import { findNewestReplica, type LoadedReplica, readReplicas, listReplicaHosts } from './replicas.ts';
 import type { Problem } from '../../../shared/problems/problem.ts';
 import { readRecord } from '../workspace/record.ts';
 import { findMovedHosts } from './moved-hosts.ts';
@@ -78,7 +78,7 @@ export async function checkCluster(
         nodes: new Map([...reachable.nodes].map(([name, node]) => [name, withSharedTrips(node, signal)])),
       };
       const readMasters = async (record: ClusterRecord | undefined) =>
-        isDeployed(record) ? readReplicas(workspace.cluster.uid, recordedMasterNames(record), hosts, signal) : [];
+        isDeployed(record) ? readReplicas(workspace.cluster.uid, listReplicaHosts(record), hosts, signal) : [];
       // all that is started here shares the first round trip
       const observing = Promise.resolve(
         (reachable === fleet ? known?.observation : undefined) ?? observeCluster(spec, hosts, signal),

@@ -31,4 +31,4 @@ export async function retryWithoutFaultyHosts<T>(
 
 /** The nodes that are only workers. A compromised worker must not be able to prevent a renewal or a backup. */
 export const listWorkerNames = ({ nodes }: ClusterSpec): ReadonlySet<string> =>
-  new Set(nodes.filter(({ roles }) => !roles.includes('master')).map(({ name }) => name));
+  new Set(nodes.filter(({ roles }) => roles.every((role) => role === 'worker')).map(({ name }) => name));

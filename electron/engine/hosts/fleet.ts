@@ -93,7 +93,7 @@ export async function withFleet<T>(
 }
 
 /** Connects to single hosts, sharing bastion connections and the protection against account lockout. */
-export function createHostConnector(spec: Pick<ClusterSpec, 'access' | 'storage'>, options: ConnectOptions) {
+export function createHostConnector(spec: Pick<ClusterSpec, 'access' | 'storage' | 'nodes'>, options: ConnectOptions) {
   const bastions = new Bastions();
   const deps = { ...options, gate: new CredentialGate(), bastions };
   const opened = new Map<string, { readonly node: Node; readonly transport: Transport | ReconnectingTransport }>();

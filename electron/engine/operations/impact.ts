@@ -6,6 +6,7 @@ import { saveBackup } from '../../../shared/plan/steps/backup.ts';
 import type { ResourceDiff } from '../resources/context.ts';
 import { type AnyRun, isSatisfied, listChangingSteps } from './deployment.ts';
 import { removeRenewalTimer } from '../../../shared/operations/planner/auto-renewal.ts';
+import { etcdNodes } from '../../../shared/spec/roles.ts';
 
 const changesApplication = ({ resource, state }: ResourceDiff): boolean =>
   state === 'unsatisfied' && (resource.kind === 'rollout' || (resource.kind === 'command' && resource.helmRelease !== undefined));
@@ -20,6 +21,7 @@ export function describeImpact(request: AnyRequest, deployment: AnyRun): Impact 
   const facts: PlanFacts = {
     steps: listChangingSteps(deployment),
     masters: hasSpec ? deployment.site.masters.map(({ name }) => name) : deployment.masters,
+    etcdHosts: hasSpec ? etcdNodes(deployment.site).map(({ name }) => name) : deployment.masters,
     takesBackup: plan.steps.some(({ title }) => title === saveBackup.title),
     isNewCluster: hasSpec && deployment.site.scope.kind === 'create',
     isAllAtOnce,

@@ -15,6 +15,7 @@ import { continuesAny } from '../../../shared/operations/unfinished/rules.ts';
 import { RecordStore } from './record-store.ts';
 import { listRefusals } from './unfinished.ts';
 import { barqueFiles } from '../../../shared/model/layout.ts';
+import { onlyControlPlane } from '../../../shared/spec/roles.ts';
 
 /** The stored value of the cluster record's `stage` once `kubeadm init` has started. */
 const initStartedStage = 'founding';
@@ -89,6 +90,5 @@ export const unlessCancelled =
 
 /** Reads the cluster's uid and etcd revision; later observations must not be older. */
 async function readUidAndRevision({ site, fleet }: Deployment, signal: AbortSignal): Promise<ClusterRecord['seen']> {
-  const masters = site.spec.nodes.filter(({ roles }) => roles.includes('master'));
-  return observedUidAndRevision((await observeCluster({ ...site.spec, nodes: masters }, fleet, signal)).observed);
+  return observedUidAndRevision((await observeCluster(onlyControlPlane(site.spec), fleet, signal)).observed);
 }

@@ -7,7 +7,7 @@ import type { AnyRequest } from '../../../shared/operations/requests.ts';
 import { changeOf, explainRefusal, listBlockingRuns } from '../../../shared/operations/unfinished/rules.ts';
 import { type Problem, problem } from '../../../shared/problems/problem.ts';
 import { describeCaChange } from '../cluster/material/ca-generations.ts';
-import { readReplicas, recordedMasterNames } from '../cluster/replicas.ts';
+import { readReplicas, listReplicaHosts } from '../cluster/replicas.ts';
 import type { Fleet } from '../hosts/fleet.ts';
 import { readCaChange } from '../workspace/ca-change.ts';
 import { readRecord } from '../workspace/record.ts';
@@ -26,7 +26,7 @@ export async function findRefusals(
 ): Promise<Refusals> {
   const record = await readRecord(workspace.dir);
   if (!isDeployed(record)) return () => [];
-  const masters = recordedMasterNames(record);
+  const masters = listReplicaHosts(record);
   const replicas = await readReplicas(workspace.cluster.uid, masters, fleet, signal);
   // nothing can be finished on reinstalled masters, and a stale workspace is refused for that
   const isGone = replicas.length === 0 && masters.every((name) => fleet.nodes.has(name));

@@ -20,6 +20,7 @@ import { findNewestSnapshot, type ScheduledBackup, scheduledBackupsQuery } from 
 import { withFleet } from '../hosts/fleet.ts';
 import { run } from '../node/verbs.ts';
 import type { AnyAccess } from './session.ts';
+import { onlyControlPlane } from '../../../shared/spec/roles.ts';
 
 export { listBackupSummaries } from '../workspace/backups/backups.ts';
 
@@ -114,7 +115,7 @@ export async function listScheduledSnapshots(access: AnyAccess, signal: AbortSig
   return withFleet(spec, connectOptions, signal, async ({ nodes }) => {
     const ask = async ({ name }: { readonly name: string }) =>
       [name, (await nodes.get(name)?.request([run(15, scheduledBackupsQuery)], signal))?.[0]] as const;
-    const listings = await Promise.all(spec.nodes.filter(({ roles }) => roles.includes('master')).map(ask));
+    const listings = await Promise.all(onlyControlPlane(spec).nodes.map(ask));
     const { all, unknown: hosts } = findNewestSnapshot(new Map(listings), Date.now());
     return { snapshots: all, problems: hosts.length > 0 ? [problem('backup.scheduled-unknown', { hosts })] : [] };
   });

@@ -49,6 +49,7 @@ import { parseSpecOrThrow } from '../workspace/spec-text.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 import type { ClusterAccess } from './session.ts';
 import { readUnfinishedRequest } from './unfinished.ts';
+import { isControlPlane } from '../../../shared/spec/roles.ts';
 
 // `barque move` changes the IP addresses of a cluster's nodes and of its API endpoint. "Move" means such an address change here.
 
@@ -192,7 +193,7 @@ async function findRecordedMove(workspace: Workspace, record: ClusterRecord): Pr
 
 /** The latest all-at-once address change by the journal, for one that an earlier release began, or that stopped before its first step. */
 async function findUnfinishedMove(workspace: Workspace, record: ClusterRecord): Promise<MoveRequest | undefined> {
-  const hasUnmovedMaster = listUnmovedNodes(record).some(({ master }) => master);
+  const hasUnmovedMaster = listUnmovedNodes(record).some(isControlPlane);
   for await (const { run, request, outcome } of listPastRuns(workspace)) {
     if (request.operation !== 'move') {
       // a rolling address change can start only after an all-at-once one has finished

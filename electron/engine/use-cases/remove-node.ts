@@ -22,6 +22,7 @@ import { openHostKeys } from '../ssh/host-keys.ts';
 import { readRecord } from '../workspace/record.ts';
 import { readBundleVersion, applyRequest } from './run-requests.ts';
 import type { ClusterAccess } from './session.ts';
+import { onlyControlPlane } from '../../../shared/spec/roles.ts';
 
 // `leave` is the stored name of node removal, in requests and problem codes.
 
@@ -61,8 +62,8 @@ async function findLostWhileJoining(
   signal: AbortSignal,
 ): Promise<string[]> {
   const { workspace, spec, connectOptions } = access;
-  if (!record?.nodes.some(({ name, master, joined }) => master && !joined && names.includes(name))) return [];
-  const masters = { ...spec, nodes: spec.nodes.filter(({ roles }) => roles.includes('master')) };
+  if (!record?.nodes.some(({ name, etcd, joined }) => etcd && !joined && names.includes(name))) return [];
+  const masters = onlyControlPlane(spec);
   const { observed } = await withVault(workspace, access, () =>
     withFleet(masters, connectOptions, signal, (fleet) => observeCluster(masters, fleet, signal)),
   );

@@ -9,7 +9,7 @@ import { changeOf, listBlockingRuns, portableRequest, requestOf, leavesOf } from
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import { withCurrentAccess, withoutLogins } from '../../../shared/spec/with-access.ts';
 import { openBundle } from '../bundle/bundle.ts';
-import { readReplicas, recordedMasterNames } from '../cluster/replicas.ts';
+import { readReplicas, listReplicaHosts } from '../cluster/replicas.ts';
 import { withVault } from '../hosts/connection-context.ts';
 import { withFleet } from '../hosts/fleet.ts';
 import { loadSpecWithAccess } from '../operations/existing-cluster.ts';
@@ -101,7 +101,7 @@ async function withMastersOperations(access: AnyAccess, record: AnyRecord, signa
   if (!('spec' in access && 'spec' in record))
     return (await (await import('../adopt/inspections.ts')).examineOnce(access, signal)).record;
   const { workspace, connectOptions } = access;
-  const [spec, masters] = [await loadSpecWithAccess(workspace, access.spec), recordedMasterNames(record)];
+  const [spec, masters] = [await loadSpecWithAccess(workspace, access.spec), listReplicaHosts(record)];
   const nodes = spec.nodes.filter(({ name }) => masters.includes(name));
   const replicas = await withVault(workspace, access, () =>
     withFleet({ ...spec, nodes }, connectOptions, signal, (fleet) => readReplicas(workspace.cluster.uid, masters, fleet, signal)),

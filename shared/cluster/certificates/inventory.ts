@@ -51,7 +51,7 @@ export function listCertificateLocations(cluster: LeafCluster): CertificateLocat
   return [...cluster.nodes.flatMap((node) => caLocations(cluster, node)), ...leaves];
 }
 
-function caLocations({ spec }: LeafCluster, { name: host, master, layout }: NamedNode): CertificateLocation[] {
+function caLocations({ spec }: LeafCluster, { name: host, master, etcd: isMember, layout }: NamedNode): CertificateLocation[] {
   const location = (path: string, ...storedNames: CertificateName[]): CertificateLocation => ({
     host,
     path,
@@ -65,12 +65,8 @@ function caLocations({ spec }: LeafCluster, { name: host, master, layout }: Name
   return [
     // a node gets its CA from the kubeconfig that it joined with: under a company CA, a self-signed copy (`kubernetesAnchor`)
     location(`${layout.kubernetesPki}/ca.crt`, pkiNames.kubernetesAuthority.certificate, kubernetesAnchor),
-    ...(master
-      ? [
-          location(`${layout.kubernetesPki}/front-proxy-ca.crt`, pkiNames.frontProxyAuthority.certificate),
-          location(etcd, pkiNames.etcdAuthority.certificate),
-        ]
-      : []),
+    ...(master ? [location(`${layout.kubernetesPki}/front-proxy-ca.crt`, pkiNames.frontProxyAuthority.certificate)] : []),
+    ...(master || isMember ? [location(etcd, pkiNames.etcdAuthority.certificate)] : []),
   ];
 }
 

@@ -1,6 +1,7 @@
 import { layout } from '../../model/layout.ts';
 import { pkiNames, type PairNames } from '../../model/pki-names.ts';
 import { type Leaf, type LeafCluster, listLeafCertificates } from './leaves.ts';
+import { isControlPlane } from '../../spec/roles.ts';
 
 /** An exported certificate or key: its path on the master, and the name under which the workspace stores its content. */
 export interface LayoutFile {
@@ -58,10 +59,12 @@ export function cfsslLayout(cluster: LeafCluster): LayoutFile[] {
   if (cluster.spec.etcd.topology !== 'external') return [];
   const directory = `${layout.kubernetesPki}/etcd`;
   const pem: Extensions = ['.pem', '-key.pem'];
-  return mastersOf(cluster).flatMap(({ name }) => [
-    ...pairFiles(name, `${directory}/ca`, pkiNames.etcdAuthority, pem),
-    ...pairFiles(name, `${directory}/client`, pkiNames.etcdClient, pem),
-    ...pairFiles(name, `${directory}/server`, pkiNames.etcdServer(name), pem),
-    ...pairFiles(name, `${directory}/peer`, pkiNames.etcdPeer(name), pem),
-  ]);
+  return cluster.nodes
+    .filter(isControlPlane)
+    .flatMap(({ name, etcd }) => [
+      ...pairFiles(name, `${directory}/ca`, pkiNames.etcdAuthority, pem),
+      ...pairFiles(name, `${directory}/client`, pkiNames.etcdClient, pem),
+      ...(etcd ? pairFiles(name, `${directory}/server`, pkiNames.etcdServer(name), pem) : []),
+      ...(etcd ? pairFiles(name, `${directory}/peer`, pkiNames.etcdPeer(name), pem) : []),
+    ]);
 }

@@ -8,6 +8,7 @@ import { isObject } from '../../model/merge.ts';
 import type { HostLayout } from '../../model/host-layout.ts';
 import { etcdFilesOn } from '../../spec/etcd-files.ts';
 import { leafGroups, type LeafGroup } from './leaf-groups.ts';
+import { isControlPlane } from '../../spec/roles.ts';
 
 // Sources: https://kubernetes.io/docs/setup/best-practices/certificates/ and kubeadm's cmd/kubeadm/app/phases/certs/certlist.go.
 
@@ -52,16 +53,17 @@ export interface LeafCluster {
 /** The kubelet's client certificate: a link to the latest one, with a name that the kubelet chose. */
 export const kubeletClientCertPath = ({ kubeletPki }: HostLayout): string => `${kubeletPki}/kubelet-client-current.pem`;
 
-/** Every certificate of a cluster except CAs: the masters', then the kubelets', then the user's admin certificate. */
+/** Every certificate of a cluster except CAs: the control plane's, then the kubelets', then the user's admin certificate. */
 export function listLeafCertificates(cluster: LeafCluster): Leaf[] {
-  const masters = cluster.nodes.filter((node) => node.master);
   return [
-    ...masters.flatMap((node) => [
-      ...etcdLeaves(cluster, node),
-      ...apiServerLeaves(cluster, node),
-      ...kubeconfigs(cluster, node),
-      ...registryLeaves(cluster, node),
-    ]),
+    ...cluster.nodes
+      .filter(isControlPlane)
+      .flatMap((node) => [
+        ...etcdLeaves(cluster, node),
+        ...(node.master
+          ? [...apiServerLeaves(cluster, node), ...kubeconfigs(cluster, node), ...registryLeaves(cluster, node)]
+          : []),
+      ]),
     ...cluster.nodes.flatMap((node) => kubeletLeaves(cluster, node)),
     {
       group: 'kubeconfigs',
@@ -143,7 +145,7 @@ const pair = (path: string): LeafStorage => ({ as: 'pair', certificate: `${path}
 const adminGroup = ({ kubernetes }: ClusterSpec): string =>
   Number(kubernetes.version.split('.')[1]) >= 29 ? 'kubeadm:cluster-admins' : 'system:masters';
 
-function etcdLeaves({ spec }: LeafCluster, { name, hostname, nodeAddress, layout }: NamedNode): Leaf[] {
+function etcdLeaves({ spec }: LeafCluster, { name, hostname, nodeAddress, layout, etcd }: NamedNode): Leaf[] {
   const external = spec.etcd.topology === 'external';
   const member: LeafIdentity = {
     commonName: hostname,
@@ -162,8 +164,12 @@ function etcdLeaves({ spec }: LeafCluster, { name, hostname, nodeAddress, layout
   if (external) {
     const { server, peer, client: clientFiles } = etcdFilesOn(spec, layout);
     return [
-      leaf(pkiNames.etcdServer(name), member, { as: 'pair', ...server }),
-      leaf(pkiNames.etcdPeer(name), member, { as: 'pair', ...peer }),
+      ...(etcd
+        ? [
+            leaf(pkiNames.etcdServer(name), member, { as: 'pair', ...server }),
+            leaf(pkiNames.etcdPeer(name), member, { as: 'pair', ...peer }),
+          ]
+        : []),
       leaf(pkiNames.etcdClient, apiServer, { as: 'pair', ...clientFiles }),
     ];
   }

@@ -104,6 +104,42 @@ export const etcdProblems = {
     }),
   }),
   // A member is unavailable during a defragmentation.
+  'etcd.move-pending': kind<{ hosts: readonly string[] }>({
+    retry: false,
+    en: (p) => ({
+      what: 'Masters still run etcd members, although the spec gives etcd to other nodes',
+      found: p.hosts.join(', '),
+      expected: 'members only on the nodes with the role etcd',
+      remedies: [
+        { cli: 'Take them out: barque etcd move -b BUNDLE', ui: 'Take them out with “Move etcd…” on the “Overview” page' },
+        'Or give these masters the role etcd too',
+      ],
+    }),
+    zh: (p) => ({
+      what: '配置已将 etcd 交给其他节点，但 master 上仍运行着 etcd 成员',
+      found: p.hosts.join('、'),
+      expected: '仅具有 etcd 角色的节点运行成员',
+      remedies: [
+        { cli: '将其迁出：barque etcd move -b 离线包', ui: '在“概览”页面使用“迁出 etcd…”将其迁出' },
+        '或为这些 master 也加上 etcd 角色',
+      ],
+    }),
+  }),
+  'etcd.nothing-to-move': kind<Record<string, never>>({
+    retry: false,
+    en: () => ({
+      what: 'There is no etcd member to move',
+      found: 'every member is on a node that the last applied spec gives one',
+      expected: 'members on masters without the role etcd, and on other nodes that have it',
+      remedies: ['Add the new hosts with the role etcd to the spec, and apply it first'],
+    }),
+    zh: () => ({
+      what: '没有需要迁出的 etcd 成员',
+      found: '所有成员都在最近一次应用的配置所指定的节点上',
+      expected: '没有 etcd 角色的 master 上仍有成员，且已有其他节点具有该角色',
+      remedies: ['请先在配置中添加具有 etcd 角色的新主机，并应用该配置'],
+    }),
+  }),
   'etcd.member-away': kind<Record<string, never>>({
     retry: true,
     en: () => ({

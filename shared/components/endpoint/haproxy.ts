@@ -15,10 +15,10 @@ export const haproxyFiles = ({ name, directory, run }: Balancer) => ({
 });
 
 /**
- * haproxy.cfg with the caller's sections, which include a backend `masters`. The health page is for checks on the same host: it
- * shows the revision of the configuration, and whether any API server is up.
+ * haproxy.cfg with the caller's sections, which include `backend`. The health page is for checks on the same host: it
+ * shows the revision of the configuration, and whether any server of that backend is up.
  */
-export function haproxyConfiguration(balancer: Balancer, sections: string): Configuration {
+export function haproxyConfiguration(balancer: Balancer, sections: string, backend = 'masters'): Configuration {
   const text = (revision: string) => `global
     log stdout format raw local0 notice
     stats socket ${balancer.run}/haproxy-admin.sock mode 600 level admin expose-fd listeners
@@ -42,7 +42,7 @@ ${sections}
 frontend health
     mode http
     bind unix@${haproxyFiles(balancer).socket} mode 600
-    http-request return status 200 content-type text/plain string "${revision} up" if { nbsrv(masters) gt 0 }
+    http-request return status 200 content-type text/plain string "${revision} up" if { nbsrv(${backend}) gt 0 }
     http-request return status 200 content-type text/plain string "${revision} down"
 `;
   const revision = hashRevision(text(''));

@@ -10,6 +10,7 @@ import { planSite } from '../../operations/planner/plan.ts';
 import { type ClusterSpec, clusterSpec } from '../../spec/cluster-spec.ts';
 import { validateSpec } from '../../spec/rules.ts';
 import type { Plan } from '../../plan/plan.ts';
+import { plainWorker } from '../../spec/roles.ts';
 
 const specWith = (plugin: object, more: object = {}): ClusterSpec =>
   clusterSpec.parse({ ...buildTestSpec(), network: { plugin }, ...more });
@@ -28,7 +29,7 @@ describe.each([
 
   test('is consistent across the manifest, the firewall rules and the connectivity check', () => {
     const udp = (candidate: ClusterSpec) =>
-      flowsToRole('worker', candidate, 22).flatMap(({ protocol, port }) => (protocol === 'udp' ? [port] : []));
+      flowsToRole(plainWorker, candidate, 22).flatMap(({ protocol, port }) => (protocol === 'udp' ? [port] : []));
     expect([udp(before), udp(spec)]).toEqual([[defaultPort], [4790]]);
     expect(cniManifest(buildTestPlan(spec))).toMatch(inManifest);
   });

@@ -5,6 +5,7 @@ import { apiPort } from '../../spec/resolve.ts';
 import { apiServiceAddress, clusterDns } from '../../spec/service-addresses.ts';
 import type { ExaminedNode, PodSandbox } from '../inspection.ts';
 import type { HostPathKind, PodPathKind } from '../problems/paths.ts';
+import { type ControlPlaneRoles, isControlPlane } from '../../spec/roles.ts';
 
 /** A connection from a host. `kubelet-tls` and `kube-proxy` are requests to its own components. */
 export interface HostAttempt {
@@ -34,14 +35,19 @@ type PathNode = Pick<ExaminedNode, 'spec' | 'node' | 'view' | 'inspection'>;
 
 const [kubeletPort, proxyHealthPort] = [10250, 10256];
 
-/** The kind of path to each port of a master that other hosts use. */
-function masterPorts({ spec }: PathNode): { kind: HostPathKind; port: number; isForAll: boolean }[] {
-  const registries = listeningPorts('master', spec).filter(({ component }) => component === 'registry');
+type ServedPort = { kind: HostPathKind; port: number; isUsedBy: (node: ControlPlaneRoles) => boolean };
+
+/** The kind of path to each port of a master or an etcd host that other hosts use. */
+function servedPorts({ spec, node }: PathNode): ServedPort[] {
+  const registries = listeningPorts(node, spec).filter(({ component }) => component === 'registry');
+  const ofMember: ServedPort[] = [
+    { kind: 'etcd-peer', port: 2380, isUsedBy: ({ etcd }) => etcd },
+    { kind: 'etcd-client', port: 2379, isUsedBy: isControlPlane },
+  ];
   return [
-    { kind: 'api', port: apiPort(spec), isForAll: true },
-    { kind: 'etcd-peer', port: 2380, isForAll: false },
-    { kind: 'etcd-client', port: 2379, isForAll: false },
-    ...registries.map(({ port }) => ({ kind: 'registry' as const, port, isForAll: true })),
+    ...(node.master ? [{ kind: 'api', port: apiPort(spec), isUsedBy: () => true } as const] : []),
+    ...(node.etcd ? ofMember : []),
+    ...registries.map(({ port }) => ({ kind: 'registry' as const, port, isUsedBy: () => true })),
   ];
 }
 
@@ -52,7 +58,9 @@ const listens = ({ node }: PathNode, port: number): boolean =>
 export function planHostAttempts(nodes: readonly PathNode[]): HostAttempt[] {
   const masters = nodes.filter(({ node }) => node.master);
   const kubelets = nodes.filter((one) => listens(one, kubeletPort));
-  const ports = masters.flatMap((to) => masterPorts(to).flatMap((one) => (listens(to, one.port) ? [{ ...one, to }] : [])));
+  const ports = nodes
+    .filter(({ node }) => isControlPlane(node))
+    .flatMap((to) => servedPorts(to).flatMap((one) => (listens(to, one.port) ? [{ ...one, to }] : [])));
   const holdsVip = ({ spec, inspection }: PathNode): boolean => {
     const { vrrp, pods = [] } = resolveEndpoint(spec.endpoint);
     return vrrp === true && pods.every((pod) => !pod.holdsVip || inspection.running.has(pod.name));
@@ -73,7 +81,7 @@ export function planHostAttempts(nodes: readonly PathNode[]): HostAttempt[] {
     const usesEndpoint = !master && /^[\d.]+$/.test(address);
     return [
       ...ports
-        .filter(({ to, isForAll }) => isOther(to) && (isForAll || master))
+        .filter(({ to, isUsedBy }) => isOther(to) && isUsedBy(sender.node))
         .map(({ kind, to, port }) => attempt(kind, to, port)),
       ...(usesEndpoint ? [{ kind: 'endpoint', from, to: '', address, port: endpointPort } as const] : []),
       ...(master ? kubelets.filter(isOther).map((to) => attempt('kubelet', to, kubeletPort)) : []),

@@ -24,6 +24,7 @@ import {
   snapshotSteps,
   testOn,
 } from '../planner/snapshot/steps.ts';
+import { etcdNodes, isControlPlane } from '../../spec/roles.ts';
 
 /**
  * Takes an etcd snapshot on a master, downloads it into the workspace, and deletes it from the master. With `fetch`, downloads
@@ -32,7 +33,8 @@ import {
 export const backUp: Planner<BackUpRequest> = {
   needsNoCertificates: true,
   workspaceBytes: ({ observed }) => Math.max(0, ...observed.hosts.map(({ etcd }) => etcd?.dbSize ?? 0)),
-  queries: ({ masters }, { fetch }) => (fetch ? masters.map(({ name }) => ({ host: name, argv: scheduledBackupsQuery })) : []),
+  queries: ({ nodes }, { fetch }) =>
+    fetch ? nodes.filter(isControlPlane).map(({ name }) => ({ host: name, argv: scheduledBackupsQuery })) : [],
   plan: (cluster, { operation, name, fetch, snapshot }, getResult) => {
     const existing = fetch ? undefined : cluster.backups.find((one) => one.name === name);
     const planned = fetch
@@ -67,8 +69,8 @@ function describeAge(name: string, now: number): LocalizedText {
 }
 
 /** If the workspace already has the backup, only the snapshot on the master may remain to be deleted. */
-const planSnapshotDeletion = ({ masters }: ObservedCluster, host: string): StepDraft[] =>
-  masters
+const planSnapshotDeletion = ({ nodes }: ObservedCluster, host: string): StepDraft[] =>
+  nodes
     .filter(({ name }) => name === host)
     .map((node) => ({
       phase: 'etcd',
@@ -83,12 +85,12 @@ function planFetch(
   name: string | undefined,
   getResult: QueryResultLookup,
 ): StepDraft[] | { readonly refused: Problem } {
-  const { masters, backups } = cluster;
+  const { nodes, backups } = cluster;
   const scheduled = findScheduled(cluster, getResult);
   const chosen = chooseSnapshot(scheduled, name);
   if (chosen === undefined && scheduled.unknown.length > 0)
     return { refused: problem('backup.scheduled-unknown', { hosts: scheduled.unknown }) };
-  const node = masters.find((master) => master.name === chosen?.host);
+  const node = nodes.find(({ name: host }) => host === chosen?.host);
   if (chosen === undefined || node === undefined)
     return { refused: name === undefined ? problem('backup.none-scheduled', {}) : problem('backup.no-such-snapshot', { name }) };
   if (backups.some((one) => one.name === chosen.name)) return [];
@@ -96,12 +98,12 @@ function planFetch(
   return snapshotSteps(node, chosen.name, linkCommand(chosen), test);
 }
 
-/** Finds the newest scheduled snapshot on the masters. */
-const findScheduled = ({ masters, unreachable, observed }: ObservedCluster, getResult: QueryResultLookup): ScheduledSnapshots =>
+/** Finds the newest scheduled snapshot. A master keeps those that it took while it had a member. */
+const findScheduled = ({ nodes, unreachable, observed }: ObservedCluster, getResult: QueryResultLookup): ScheduledSnapshots =>
   findNewestSnapshot(
     new Map<string, HostQueryResult | undefined>([
-      ...masters.map(({ name }) => [name, getResult({ host: name, argv: scheduledBackupsQuery })] as const),
-      ...unreachable.filter(({ master }) => master).map(({ name }) => [name, undefined] as const),
+      ...nodes.filter(isControlPlane).map(({ name }) => [name, getResult({ host: name, argv: scheduledBackupsQuery })] as const),
+      ...etcdNodes({ nodes: unreachable }).map(({ name }) => [name, undefined] as const),
     ]),
     observed.at,
   );

@@ -22,7 +22,7 @@ import {
   stopApiServer,
   withEtcdRestart,
 } from '../planner/restart.ts';
-import { inUpdateOrder, isMasterServing, nodePodsReady, rollingUpdate } from '../planner/rolling-update.ts';
+import { inUpdateOrder, isControlPlaneServing, nodePodsReady, rollingUpdate } from '../planner/rolling-update.ts';
 import { inSequence } from '../planner/sequence.ts';
 import type { StepDraft } from '../planner/step.ts';
 import type { HostQuery, QueryResultLookup } from '../queries.ts';
@@ -123,12 +123,12 @@ function ignoreUnmanagedNodes(cluster: ObservedCluster, steps: readonly StepDraf
   return steps.map((step) => ({ ...step, resources: step.resources.map(ignore) }));
 }
 
-/** Updates one master at a time. Its kubelet is restarted later, with those of the workers. */
+/** Updates one master or etcd host at a time. Its kubelet is restarted later, with those of the workers. */
 function rollingUpdateMasters(context: PhaseContext, observed: Observed, resultOf: QueryResultLookup): StepDraft[] {
   const { site, leaves, phase } = context;
   return rollingUpdate(
     site,
-    inUpdateOrder(site.spec, observed, site.masters),
+    inUpdateOrder(site.spec, observed, site.nodes),
     {
       phase: 'certificates',
       kind: kinds.updateControlPlane,
@@ -136,35 +136,42 @@ function rollingUpdateMasters(context: PhaseContext, observed: Observed, resultO
       needs: [],
       ...(phase === 'drop' && { risk: 'irreversible' }),
     },
-    (node) => ({
-      releasesVip: true,
-      ...withEtcdRestart(
-        site,
-        node,
-        [
-          ...etcdFiles(context, node),
-          ...controlPlaneFiles(context, node),
-          ...signerUpdate(context.phase, node, resultOf),
-          // only a running kubelet starts the containers again
-          { kind: 'service', unit: node.layout.kubeletUnit, started: true, watch: [] },
-          stopApiServer(node, etcdClientPki(site.spec, node.layout).ca),
-        ],
-        [
-          // a new kubelet does not wait for the back-off of containers that have crashed
-          ...(isMasterServing(observed, node) ? [] : [awaitSigner(node), ...kubeletUpdate(context, node)]),
-          ...controlPlaneRestart(context, node),
-          ...apiServerReady(site, node, leaves),
-        ],
-      ),
-    }),
+    (node) =>
+      !node.master
+        ? { releasesVip: false, ...withEtcdRestart(site, node, etcdFiles(context, node), []) }
+        : {
+            releasesVip: true,
+            ...withEtcdRestart(
+              site,
+              node,
+              [
+                ...etcdFiles(context, node),
+                ...controlPlaneFiles(context, node),
+                ...signerUpdate(context.phase, node, resultOf),
+                // only a running kubelet starts the containers again
+                { kind: 'service', unit: node.layout.kubeletUnit, started: true, watch: [] },
+                ...stopApiServer(node, etcdClientPki(site.spec, node.layout).ca),
+              ],
+              [
+                // a new kubelet does not wait for the back-off of containers that have crashed
+                ...(isControlPlaneServing(observed, node) ? [] : [awaitSigner(node), ...kubeletUpdate(context, node)]),
+                ...controlPlaneRestart(context, node),
+                ...apiServerReady(site, node, leaves),
+              ],
+            ),
+          },
   );
 }
 
 /** Updates a node without a rolling update. The kubelet is first: with an expired certificate it does not start static pods. */
 function updateAtOnce(context: PhaseContext, node: SiteNode, resultOf: QueryResultLookup): StepDraft {
   const { site, leaves } = context;
-  if (!node.master) return { phase: 'certificates', kind: kinds.updateKubelet, node, resources: kubeletUpdate(context, node) };
-  const etcdRestart = site.spec.etcd.topology === 'external' ? etcdService(site, node) : staticPods(node, [etcdPod(node)]);
+  const member = site.spec.etcd.topology === 'external' ? etcdService(site, node) : staticPods(node, [etcdPod(node)]);
+  const etcdRestart = node.etcd ? [member, etcdQuorum(site, node, 300), etcdCertificateCheck(site, node)] : [];
+  if (!node.master) {
+    const resources = [...(node.etcd ? etcdFiles(context, node) : []), ...kubeletUpdate(context, node), ...etcdRestart];
+    return { phase: 'certificates', kind: node.etcd ? kinds.updateControlPlane : kinds.updateKubelet, node, resources };
+  }
   return {
     phase: 'certificates',
     kind: kinds.updateControlPlane,
@@ -174,7 +181,7 @@ function updateAtOnce(context: PhaseContext, node: SiteNode, resultOf: QueryResu
       ...controlPlaneFiles(context, node),
       ...signerUpdate(context.phase, node, resultOf),
       ...kubeletUpdate(context, node),
-      ...[etcdRestart, etcdQuorum(site, node, 300), etcdCertificateCheck(site, node)],
+      ...etcdRestart,
       ...controlPlaneRestart(context, node),
       ...apiServerReady(site, node, leaves, 420),
       ...(resolveEndpoint(site.spec.endpoint).vipRelease?.undo ?? []),

@@ -48,7 +48,7 @@ const certificateFile = (path: string, name: string): FileResource => ({
 export const caPath = ({ kubernetesPki }: HostLayout): string => `${kubernetesPki}/ca.crt`;
 export const signerPath = ({ kubernetesPki }: HostLayout): string => `${kubernetesPki}/ca-signer.crt`;
 
-/** etcd's CA and leaf certificates on a master. */
+/** etcd's CA and leaf certificates on a master or an etcd host. */
 export function etcdFiles({ site: { spec }, phase, leaves, hasEtcdKey }: PhaseContext, node: SiteNode): FileResource[] {
   const { etcdAuthority } = pkiNames;
   const renewalKey = {

@@ -10,6 +10,7 @@ import { systemWorkloads } from '../planner/verify.ts';
 import type { QueryResultLookup, HostQuery, HostQueryResult } from '../queries.ts';
 import { unmanagedNodes } from '../upgrade/preflight.ts';
 import { type CaChangeRequest, phaseOf } from './request.ts';
+import { type ControlPlaneRoles, isControlPlane } from '../../spec/roles.ts';
 
 const listQuery = ({ first: firstMaster }: ObservedCluster, type: string, selector: string, fields = ''): HostQuery => ({
   host: firstMaster.name,
@@ -87,9 +88,10 @@ export function checkCaChange(
   resultOf: QueryResultLookup,
 ): Pick<PlannedOperation, 'refused' | 'warnings'> {
   const phase = phaseOf(request);
-  const { state, unreachable, masters } = cluster;
+  const { state, unreachable } = cluster;
+  const masters = cluster.nodes.filter(isControlPlane);
   // a worker that misses an extension works until the old expiry; one that misses a phase of a rotation is locked out
-  const mayBeSkipped = ({ master }: { readonly master: boolean }): boolean => phase === 'extend' && !master;
+  const mayBeSkipped = (node: ControlPlaneRoles): boolean => phase === 'extend' && !isControlPlane(node);
   const unhealthy = isUnresponsive(state) ? masters.map(({ name }) => name) : unavailableNodes(state).map(({ host }) => host);
   const wiped = wipedHosts(state);
   const unavailable = new Set([

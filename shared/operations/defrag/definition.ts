@@ -9,14 +9,14 @@ export const defragOperation = clusterOperation(defragRequest, {
   leaves: { change: 'nothing' },
   // a full etcd may be what has stopped another operation
   runsDuring: whileDataIsWhole,
-  impact: (_, { masters, typicalSeconds }) => ({
+  impact: (_, { etcdHosts, typicalSeconds }) => ({
     lost: {
       en: 'Old etcd revisions. Clients that are watching from one of them must relist.',
       zh: 'etcd 中的历史版本。依赖这些版本的 watch 会重新 list。',
     },
     kept: everythingKept,
     interrupted: sentences(
-      masters.length < 3
+      etcdHosts.length < 3
         ? { en: 'The API is unavailable while a member is defragmented.', zh: '整理期间 API 不可用。' }
         : { en: 'One etcd member pauses at a time, so the API stays available.', zh: 'etcd 成员逐个暂停，API 保持可用。' },
       { en: 'A large database takes longer to defragment.', zh: '数据库较大时用时更长。' },

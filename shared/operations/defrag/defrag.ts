@@ -25,6 +25,7 @@ import {
 } from '../planner/cluster-hosts.ts';
 import type { HostQuery, QueryResultLookup } from '../queries.ts';
 import type { EtcdClientPki } from '../../plan/resources/health-check.ts';
+import { etcdNodes, isControlPlane } from '../../spec/roles.ts';
 
 /** A reachable host with its etcd member. Sizes are in bytes. */
 export interface Member<H extends ClusterHost> {
@@ -74,10 +75,10 @@ export function planDefrag<H extends ClusterHost>(
 export const defrag: Planner<DefragRequest> = {
   // under a NOSPACE alarm, the health of API servers and nodes flaps
   toleratesClusterState: () => true,
-  queries: ({ masters }, request) =>
-    masters.flatMap((node) => [isDoneQuery(node, request), { host: node.name, argv: etcdQuotaQuery(node.layout) }]),
+  queries: (cluster, request) =>
+    etcdNodes(cluster).flatMap((node) => [isDoneQuery(node, request), { host: node.name, argv: etcdQuotaQuery(node.layout) }]),
   plan: (cluster, request, resultOf) => {
-    const members = cluster.masters.map((node): Member<SiteNode> => {
+    const members = etcdNodes(cluster).map((node): Member<SiteNode> => {
       const { name, layout, storage, facts } = node;
       const etcd = cluster.observed.hosts.find(({ host }) => host === name)?.etcd;
       return {
@@ -89,7 +90,7 @@ export const defrag: Planner<DefragRequest> = {
         free: findMount(storage.etcd, facts.mounts)?.freeBytes,
       };
     });
-    const unreachable = cluster.unreachable.flatMap(({ name, master }) => (master ? [name] : []));
+    const unreachable = cluster.unreachable.flatMap(({ name, etcd }) => (etcd ? [name] : []));
     const { steps, ...planned } = planDefrag(hostsOf(cluster), members, unreachable, request, resultOf);
     const checks = steps.length > 0 ? healthChecksAfter(excludeUnhealthyWorkers(cluster), steps.slice(-1)) : [];
     return { ...planned, steps: [...steps, ...checks], recordOnSuccess: (record) => record };
@@ -156,7 +157,7 @@ function buildSteps<H extends ClusterHost>(
 function excludeUnhealthyWorkers(cluster: ObservedCluster): ObservedCluster {
   const { state, nodes, unreachable } = cluster;
   const unhealthyHosts = new Set(unavailableNodes(state).map(({ host }) => host));
-  const isUnhealthyWorker = ({ name, master }: SiteNode): boolean => !master && unhealthyHosts.has(name);
+  const isUnhealthyWorker = (node: SiteNode): boolean => !isControlPlane(node) && unhealthyHosts.has(node.name);
   return {
     ...cluster,
     nodes: nodes.filter((node) => !isUnhealthyWorker(node)),

@@ -22,7 +22,7 @@ export const drillOperation = clusterOperation(drillRequest, {
   impact: ({ reboot, unplug }, plan) => {
     const stopped = [...new Set([reboot ?? [], unplug ?? []].flat())];
     const stopsHost = stopped.length > 0;
-    const partitions = (['master-network', 'backend-network', 'worker-network'] as const).map(faultStep);
+    const partitions = (['master-network', 'backend-network', 'etcd-network', 'worker-network'] as const).map(faultStep);
     return {
       kept: everythingKept,
       interrupted: sentences(

@@ -33,6 +33,7 @@ import type { HostQuery } from '../queries.ts';
 import { listedEndpointHosts } from '../../spec/endpoint-hosts.ts';
 import { simulatedNote } from './example.ts';
 import { type ClusterHost, hostsOf, type PlannedSteps } from '../planner/cluster-hosts.ts';
+import { etcdNodes } from '../../spec/roles.ts';
 
 const probesManifest = `${barqueFiles.run}/drill.yaml`;
 
@@ -51,9 +52,13 @@ export const drill: Planner<DrillRequest, PlannedOperation & { readonly setup: D
   plan: (cluster, request, queryResult) => {
     const { spec, first: firstMaster, nodes } = cluster;
     const { nodes: dnsHostnames } = parseDnsPlacement(queryResult(dnsQuery(cluster)).output);
-    const worker = cluster.workers.find(({ hostname }) => dnsHostnames.includes(hostname)) ?? cluster.workers[0];
+    const workers = cluster.workers.filter(({ etcd }) => !etcd);
+    const worker = workers.find(({ hostname }) => dnsHostnames.includes(hostname)) ?? workers[0];
     const endpointHosts = desiredEndpointHosts(cluster);
     const targets: Partial<Record<FaultName, readonly SiteNode[]>> = {
+      'etcd-member': etcdNodes(cluster),
+      'etcd-leader': etcdNodes(cluster),
+      'etcd-network': etcdNodes(cluster).filter(({ master }) => !master),
       'worker-network': [worker ?? []].flat(),
       ...(listedEndpointHosts(spec).length > 0 && { keepalived: endpointHosts }),
     };
@@ -69,7 +74,7 @@ export const drill: Planner<DrillRequest, PlannedOperation & { readonly setup: D
       }),
     ];
     const { monitoring, refused: unknownServices } = planMonitoring(cluster, request, queryResult);
-    const probeNodes = [...new Set([...cluster.workers, ...cluster.masters])].slice(0, 3);
+    const probeNodes = [...new Set([...workers, ...cluster.masters, ...cluster.workers])].slice(0, 3);
     const setup = buildSetup(
       cluster,
       request,

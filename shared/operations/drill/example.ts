@@ -23,6 +23,7 @@ const exampleOutages: Readonly<Record<FaultName, readonly [onNew: number, onReus
   keepalived: [700, 1000],
   'master-network': [700, 1300],
   'backend-network': [0, 2500],
+  'etcd-network': [0, 4000],
   'worker-network': [0, 0],
   reboot: [700, 1000],
   unplug: [700, 1000],

@@ -8,7 +8,8 @@ export function supportedFaults({ endpoint, nodes }: ClusterSpec): TimedFault[] 
   const applies: Partial<Record<TimedFault, boolean>> = {
     keepalived: vip !== undefined || virtualService !== undefined,
     'backend-network': backendResources !== undefined,
-    'worker-network': nodes.some(({ roles }) => !roles.includes('master')),
+    'etcd-network': nodes.some(({ roles }) => roles.includes('etcd') && !roles.includes('master')),
+    'worker-network': nodes.some(({ roles }) => roles.every((role) => role === 'worker')),
   };
   return timedFaults.filter((fault) => applies[fault] ?? true);
 }

@@ -8,6 +8,7 @@ import type { QueryResultLookup, HostQuery } from '../queries.ts';
 import { listedEndpointHosts } from '../../spec/endpoint-hosts.ts';
 import { findEndpointHostType } from '../../components/chosen.ts';
 import { kubectl } from '../../model/host-layout.ts';
+import { hasSinglePoint } from '../../spec/roles.ts';
 
 export const dnsQuery = ({ first: firstMaster }: ObservedCluster): HostQuery => ({
   host: firstMaster.name,
@@ -52,7 +53,7 @@ export function findDrillBlockers(
   const quorumProblems = checkQuorum(cluster);
   return [
     ...quorumProblems,
-    ...(dnsNode !== undefined && otherDnsNodes.length === 0 && masters.length >= 3
+    ...(dnsNode !== undefined && otherDnsNodes.length === 0 && !hasSinglePoint(nodes)
       ? [problem('drill.dns-on-one-node', { node: dnsNode })]
       : []),
     ...checkUsesHaEndpoint('kube-proxy', /^ *server: \S+/m.exec(resultOf(kubeProxyQuery(cluster)).output)?.[0] ?? ''),
@@ -71,9 +72,9 @@ export function findDrillBlockers(
 }
 
 export function checkQuorum(cluster: ObservedCluster): Problem[] {
-  const { spec, masters, unreachable, observed, state } = cluster;
-  const count = masters.length + unreachable.filter(({ master }) => master).length;
-  if (count < 3) return [problem('drill.too-few-masters', { masters: count })];
+  const { spec, nodes, unreachable, observed, state } = cluster;
+  const all = [...nodes, ...unreachable];
+  if (hasSinglePoint(all)) return [problem('drill.too-few-masters', { masters: all.filter(({ master }) => master).length })];
   const members = observed.hosts.find(({ etcd }) => etcd?.members)?.etcd?.members ?? [];
   const learners = members.filter(({ learner }) => learner);
   if (learners.length > 0)

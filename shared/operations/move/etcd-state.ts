@@ -12,6 +12,7 @@ import { hasOldEtcdAddress } from './node-files.ts';
 import { checkRecoverySpace, isolated } from '../restore/recover-etcd.ts';
 import type { MoveRequest } from './request.ts';
 import { changesNodeAddress, listUnmovedNodes, locationOf } from './targets.ts';
+import { etcdNodes, isControlPlane, onlyControlPlane } from '../../spec/roles.ts';
 
 /** What the masters' data directories show. */
 export interface EtcdState {
@@ -30,9 +31,8 @@ export interface EtcdState {
 
 /** Whether these are addresses of masters, in the masters' order. Two masters that swap theirs are in another order. */
 const areMastersIn = ({ spec }: Site, peers: readonly string[]): boolean =>
-  spec.nodes
-    .filter(({ roles }) => roles.includes('master'))
-    .map((node) => locationOf(node).nodeAddress)
+  onlyControlPlane(spec)
+    .nodes.map((node) => locationOf(node).nodeAddress)
     .filter((address) => peers.includes(address))
     .join() === peers.join();
 
@@ -54,7 +54,7 @@ const etcdQueries = (node: SiteNode, requestedAt: string) => {
 /** The request time of an unfinished move of masters other than this one. A move records it as that of its certificates. */
 function findOtherMove(record: ClusterRecord, { requestedAt }: MoveRequest): string | undefined {
   const { renewedAt } = record;
-  const isUnfinished = listUnmovedNodes(record).some(({ master }) => master);
+  const isUnfinished = listUnmovedNodes(record).some(isControlPlane);
   return isUnfinished && renewedAt !== undefined && renewedAt !== parseBackupTime(requestedAt)
     ? formatBackupName(new Date(renewedAt))
     : undefined;
@@ -117,7 +117,7 @@ function needsOldAddresses(
   requestedAt: string,
   answerTo: QueryResultLookup,
 ): boolean {
-  const masters = site.masters.filter((node) => !isLeftBehind(record, node));
+  const masters = etcdNodes(site).filter((node) => !isLeftBehind(record, node));
   const found = masters.map((node) => inspectMember(site, node, requestedAt, answerTo));
   const recorded = (node: SiteNode) => hosts.find(({ name }) => name === node.name)?.from.nodeAddress ?? node.nodeAddress;
   const rebuilds = found.some(
@@ -127,14 +127,14 @@ function needsOldAddresses(
 }
 
 export function inspectEtcd(site: Site, record: ClusterRecord, request: MoveRequest, answerTo: QueryResultLookup): EtcdState {
-  const { masters, unreachable } = site;
+  const masters = etcdNodes(site);
   const { requestedAt } = request;
   const reached = masters.map((node) => inspectMember(site, node, requestedAt, answerTo));
   // an earlier attempt may have removed the member of a master that it left behind
   const restored = findRestoredEtcd(reached.filter(({ node }) => !isLeftBehind(record, node)));
   const found = restored ?? reached;
   const members = found.map(({ node }) => node);
-  const absent = unreachable.filter(({ master }) => master).map(({ name }) => name);
+  const absent = etcdNodes({ nodes: site.unreachable }).map(({ name }) => name);
   const isMaster = (name: string) => masters.some((master) => master.name === name);
   const hasBegun = found.some(({ succeeds }) => succeeds('previous'));
   const isRebuilt =

@@ -6,6 +6,7 @@ import { controlPlaneFiles, etcdFiles, nodeCaFiles, type PhaseContext } from '..
 import { stepIds } from '../planner/components.ts';
 import { publishCaStep } from '../planner/publish-ca.ts';
 import type { StepDraft } from '../planner/step.ts';
+import { isControlPlane } from '../../spec/roles.ts';
 
 /** Adds the workspace's CA certificates to the files that a move writes. */
 export function withCaFiles(site: Site, steps: readonly StepDraft[]): StepDraft[] {
@@ -14,8 +15,11 @@ export function withCaFiles(site: Site, steps: readonly StepDraft[]): StepDraft[
   return steps.map((step) => {
     const { kind, node, resources } = step;
     if (kind !== moveNode) return step;
-    const onMaster = node.master ? [...etcdFiles(context, node), ...controlPlaneFiles(context, node)] : [];
-    return { ...step, resources: [...onMaster, ...nodeCaFiles(site, node), ...resources] };
+    const ofControlPlane = [
+      ...(isControlPlane(node) ? etcdFiles(context, node) : []),
+      ...(node.master ? controlPlaneFiles(context, node) : []),
+    ];
+    return { ...step, resources: [...ofControlPlane, ...nodeCaFiles(site, node), ...resources] };
   });
 }
 

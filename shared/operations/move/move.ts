@@ -1,7 +1,7 @@
 import { snapshotTimeoutSeconds } from '../../cluster/backups/backup.ts';
 import { type Leaf, listLeafCertificates } from '../../cluster/certificates/leaves.ts';
 import type { ClusterRecord } from '../../cluster/record.ts';
-import { excludeNodes, type Site, type SiteNode } from '../../cluster/site.ts';
+import { excludeNodes, type Site, type SiteNode, firstMember } from '../../cluster/site.ts';
 import { resolveNetwork } from '../../components/chosen.ts';
 import { etcdSettingsPath } from '../../health/tracked.ts';
 import { manifestPath } from '../../model/host-layout.ts';
@@ -55,6 +55,7 @@ import { recoverMemberCommand, recoveryPaths } from '../restore/recover-etcd.ts'
 import type { MoveRequest } from './request.ts';
 import * as steps from './steps.ts';
 import { changesNodeAddress, listSkippedNodes } from './targets.ts';
+import { etcdNodes, isControlPlane } from '../../spec/roles.ts';
 
 /** Written when a node is stopped and has all its new files, and when its kubelet is started for good. */
 const markers = { files: `${barqueFiles.move}/files`, kubelet: `${barqueFiles.move}/kubelet` };
@@ -93,7 +94,7 @@ export const move: Planner<MoveRequest> = {
     cluster.nodes.flatMap((node) => [
       markerQuery(node),
       ...nodeFileQueries(cluster, node),
-      ...(node.master ? listEtcdQueries(node, cluster.record, request) : []),
+      ...(node.etcd ? listEtcdQueries(node, cluster.record, request) : []),
     ]),
   plan: (cluster, request, answerTo) => {
     const { record, spec } = cluster;
@@ -103,13 +104,14 @@ export const move: Planner<MoveRequest> = {
     const strangers = checkIdentities(reached);
     if (strangers.length > 0) return refusal(strangers);
     const etcd = request.strategy === 'all-at-once' ? inspectEtcd(reached, record, request, answerTo) : undefined;
-    const site = excludeNodes(reached, (node) => node.master && etcd?.members.includes(node) === false);
+    const site = excludeNodes(reached, (node) => node.etcd && etcd?.members.includes(node) === false);
     const moving = listMovingNodes(record, request);
     const nodes = site.nodes.filter(({ name }) => moving.has(name));
     const skipped = site.unreachable.filter(({ name }) => moving.has(name));
-    const returning = etcd ? [] : nodes.filter(({ master }) => master);
-    const listed = cluster.observed.hosts.find(({ host }) => host === site.first.name)?.etcd?.members;
-    if (returning.length > 0 && !listed) return refusal([problem('cluster.silent', { said: [`${site.first.name}: etcd`] })]);
+    const returning = etcd ? [] : etcdNodes({ nodes });
+    const asked = firstMember({ first: site.first, nodes: site.nodes.filter((node) => !returning.includes(node)) });
+    const listed = cluster.observed.hosts.find(({ host }) => host === asked.name)?.etcd?.members;
+    if (returning.length > 0 && !listed) return refusal([problem('cluster.silent', { said: [`${asked.name}: etcd`] })]);
     // a master is added only after its old data is set aside; once it votes, etcd may need it for its quorum
     const rejoined = returning.filter(
       (node) =>
@@ -118,7 +120,7 @@ export const move: Planner<MoveRequest> = {
     );
     const network = checkNewNetwork(site);
     const edits = new Map(nodes.map((node) => [node, readdressFiles(site, node, answerTo)]));
-    const withNewData = etcd?.isRebuilt ? site.masters : returning;
+    const withNewData = etcd?.isRebuilt ? etcdNodes(site) : returning;
     const refused = [
       ...network.refused,
       ...withNewData.flatMap((node) => checkMemberStorage(site, node, answerTo)),
@@ -129,8 +131,7 @@ export const move: Planner<MoveRequest> = {
 
     const editedFiles = (node: SiteNode) => edits.get(node)?.files ?? [];
     const drafts = planSteps({ site, record, request, nodes, etcd, rejoined, editedFiles, answerTo });
-    const pendingStep = (node: NamedNode) =>
-      stepId(node.master && (!etcd || skipped.includes(node)) ? rejoinEtcd : moveNode, node);
+    const pendingStep = (node: NamedNode) => stepId(node.etcd && (!etcd || skipped.includes(node)) ? rejoinEtcd : moveNode, node);
     const withPending = (current: ClusterRecord, pending: readonly NamedNode[]): ClusterRecord => {
       const others = (current.left ?? []).filter((id) => ![moveNode, rejoinEtcd].some(({ title }) => id.startsWith(`${title}/`)));
       return { ...current, left: [...others, ...pending.map(pendingStep)] };
@@ -139,7 +140,9 @@ export const move: Planner<MoveRequest> = {
       refused,
       warnings: [
         ...network.warnings,
-        ...skipped.map(({ name: host, master }) => problem(master ? 'move.master-skipped' : 'move.skipped', {}, { host })),
+        ...skipped.map(({ name: host, etcd: isMember }) =>
+          problem(isMember ? 'move.master-skipped' : 'move.skipped', {}, { host }),
+        ),
         ...record.nodes.flatMap(({ name: host, joined }) => (joined ? [] : [problem('move.not-joined', {}, { host })])),
         ...(resolveNetwork(spec.network.plugin).daemonSet === undefined ? [problem('move.custom-network', {})] : []),
       ],
@@ -200,7 +203,7 @@ function planSteps(context: StepContext): StepDraft[] {
   const masters = nodes.filter(({ master }) => master);
   const isStacked = spec.etcd.topology === 'stacked';
   const pods = [...(isStacked ? ['etcd'] : []), 'kube-apiserver', ...controllers];
-  const isPending = (node: SiteNode) => (etcd ? etcd.pending.includes(node) : node.master && !rejoined.includes(node));
+  const isPending = (node: SiteNode) => (etcd ? etcd.pending.includes(node) : node.etcd && !rejoined.includes(node));
   const setAside = (node: SiteNode): Resource => ({
     kind: 'moved-path',
     from: `${node.storage.etcd}/member`,
@@ -213,7 +216,7 @@ function planSteps(context: StepContext): StepDraft[] {
 
   const stop = stepsOn('power', steps.stopServices, [...toStop], [], (node) => [
     { kind: 'stopped', unit: node.layout.kubeletUnit },
-    ...(node.master && !isStacked ? [{ kind: 'stopped', unit: node.layout.etcdUnit } as const] : []),
+    ...(node.etcd && !isStacked ? [{ kind: 'stopped', unit: node.layout.etcdUnit } as const] : []),
     // so that a host that reboots meanwhile does not start these pods
     ...disablePods(node, node.master ? pods : []),
   ]);
@@ -271,10 +274,15 @@ function planSteps(context: StepContext): StepDraft[] {
   return [...stop, ...write, ...lists, ...stopApi, ...controlPlane, ...update, ...kubelets, ...started, ...finish];
 }
 
-const startApiServer = (site: Site, node: SiteNode): Resource[] => [
-  ...startPods(node, ['kube-apiserver']),
-  healthCheck({ name: 'api-servers-ready', servers: [apiServerUrl(site, node)] }, 240),
-];
+const startApiServer = (site: Site, node: SiteNode): Resource[] =>
+  !node.master
+    ? []
+    : [
+        // a member's kubelet has started with it
+        ...(node.etcd ? [] : [{ kind: 'service', unit: node.layout.kubeletUnit, started: true, watch: [] } as const]),
+        ...startPods(node, ['kube-apiserver']),
+        healthCheck({ name: 'api-servers-ready', servers: [apiServerUrl(site, node)] }, 240),
+      ];
 
 /** Restores all members from the newest one, and starts etcd and the API servers. */
 function startControlPlane(
@@ -283,34 +291,35 @@ function startControlPlane(
   write: readonly StepDraft[],
   stopApi: readonly StepDraft[],
 ): StepDraft[] {
-  const { spec, masters, first, cluster } = site;
+  const { spec, masters, cluster } = site;
+  const [members, first] = [etcdNodes(site), firstMember(site)];
   const { requestedAt } = request;
   const isStacked = spec.etcd.topology === 'stacked';
   const paths = recoveryPaths(requestedAt);
-  const leftBehind = site.unreachable.filter(({ master }) => master);
+  const leftBehind = etcdNodes({ nodes: site.unreachable });
   const oldAddress = ({ name }: NamedNode) => request.hosts.find((host) => host.name === name)?.from.nodeAddress ?? '';
   const recover = afterOwn(
     write,
-    stepsOn('etcd', restoreSteps.recoverEtcd, pending.length > 0 ? masters : [], [], (node) => [
+    stepsOn('etcd', restoreSteps.recoverEtcd, pending.length > 0 ? members : [], [], (node) => [
       recoverMemberCommand({
         node,
         requestedAt,
         size,
         data: previousDataPath(node, requestedAt),
         image: isStacked ? findEtcdImage(node, answerTo) : undefined,
-        isChosen: pending.length < masters.length,
+        isChosen: pending.length < members.length,
         own: oldAddress(node),
-        peers: [...masters, ...leftBehind].filter((other) => other !== node).map(oldAddress),
+        peers: [...members, ...leftBehind].filter((other) => other !== node).map(oldAddress),
       }),
     ]),
   );
   const restore = stepsOn('etcd', restoreSteps.restoreEtcd, pending, recover, (node) => [
-    { kind: 'newest-snapshot', path: paths.newest, masters: masters.map(({ name }) => name) },
+    { kind: 'newest-snapshot', path: paths.newest, masters: members.map(({ name }) => name) },
     // no write is undone, so the revision continues
-    restoreMemberCommand({ node, members: masters, cluster, snapshot: paths.newest, size, requestedAt, revisionBump: 0n }),
+    restoreMemberCommand({ node, members, cluster, snapshot: paths.newest, size, requestedAt, revisionBump: 0n }),
   ]);
-  const written = write.filter(({ node }) => node.master);
-  const start = stepsOn('etcd', restoreSteps.startEtcd, masters, [...written, ...stopApi, ...restore], (node) => {
+  const written = write.filter(({ node }) => isControlPlane(node));
+  const start = stepsOn('etcd', restoreSteps.startEtcd, members, [...written, ...stopApi, ...restore], (node) => {
     // the next step waits for the quorum; this probe would wait for its timeout whenever a stopped member is observed
     const { readinessProbe: _, ...member } = etcdService(site, node);
     const kubelet: Resource = { kind: 'service', unit: node.layout.kubeletUnit, started: true, watch: [] };
@@ -331,11 +340,11 @@ function startControlPlane(
   );
   const pki = etcdClientPki(spec, first.layout);
   const consistent = stepsOn('etcd', restoreSteps.etcdConsistent, [first], [...start, ...remove], () => [
-    ...clearNospaceAlarm(first.layout, pki, masters.length, size),
+    ...clearNospaceAlarm(first.layout, pki, members.length, size),
     healthCheck({ name: 'etcd-hashes-match', pki }, snapshotTimeoutSeconds(size, 60)),
   ]);
   const apiServers = stepsOn('control-plane', steps.startApiServer, masters, consistent, (node) => startApiServer(site, node));
-  const clear = stepsOn('etcd', restoreSteps.clearSnapshot, isRebuilt ? masters : [], consistent, () => [
+  const clear = stepsOn('etcd', restoreSteps.clearSnapshot, isRebuilt ? members : [], consistent, () => [
     { kind: 'absent', path: paths.directory },
   ]);
   return [...recover, ...restore, ...start, ...remove, ...consistent, ...apiServers, ...clear];
@@ -344,7 +353,7 @@ function startControlPlane(
 const inSequence = (after: readonly StepDraft[], drafts: readonly StepDraft[]): StepDraft[] =>
   drafts.map((draft, index) => ({ ...draft, needs: stepIds(index === 0 ? after : drafts.slice(index - 1, index)) }));
 
-/** Makes the masters that were left behind members of the running etcd, one at a time, and starts their API servers. */
+/** Makes the hosts that were left behind members of the running etcd again, one at a time, and starts their API servers. */
 function rejoinMasters({ site, request, nodes, rejoined, answerTo }: StepContext, after: readonly StepDraft[]): StepDraft[] {
   const { spec, first } = site;
   const isStacked = spec.etcd.topology === 'stacked';
@@ -391,7 +400,12 @@ function rejoinMasters({ site, request, nodes, rejoined, answerTo }: StepContext
     ];
   };
   // etcd takes one learner at a time
-  return inSequence(after, [...rejoined, ...nodes.filter((node) => node.master && !rejoined.includes(node))].flatMap(rejoin));
+  const members = [...rejoined, ...nodes.filter((node) => node.etcd && !rejoined.includes(node))];
+  const others = nodes.filter(({ master, etcd }) => master && !etcd);
+  return inSequence(after, [
+    ...members.flatMap(rejoin),
+    ...stepsOn('control-plane', steps.startApiServer, others, [], (node) => startApiServer(site, node)),
+  ]);
 }
 
 /** More lines than this would hide the consequences. */

@@ -53,6 +53,8 @@ import {
   readdressKubeletFlags,
   withResolvConf,
 } from './kubeadm-files.ts';
+import { etcdNodes } from '../../spec/roles.ts';
+import { etcdBalancerMembers } from '../planner/etcd-balancer.ts';
 
 const readQuery = ({ name }: SiteNode, path: string): HostQuery => ({ host: name, argv: ['cat', path] });
 
@@ -72,10 +74,11 @@ const endpointManifestPaths = ({ endpoint }: Site['spec']): string[] =>
   [findChoice(endpointChoices, endpoint.kind).pod ?? []].flat().map((pod) => manifestPath(layout, pod));
 
 /** The files that are changed in place, so that manual edits stay. */
-export const listEditedInPlace = (spec: Site['spec'], { master }: SiteNode): string[] => [
+export const listEditedInPlace = (spec: Site['spec'], { master, etcd }: SiteNode): string[] => [
   layout.kubeletFlags,
   layout.kubeletConfig,
-  ...(master ? [manifestPath(layout, 'kube-apiserver'), etcdSettingsPath(spec, layout)] : []),
+  ...(master ? [manifestPath(layout, 'kube-apiserver')] : []),
+  ...(etcd ? [etcdSettingsPath(spec, layout)] : []),
 ];
 
 const staticPods = [...controlPlanePods, 'etcd'];
@@ -110,8 +113,8 @@ export function hasOldEtcdAddress({ spec }: Site, node: SiteNode, recorded: stri
 }
 
 /** A member's settings with its new address; empty if `readdressFiles` refuses them. */
-export const readdressedEtcdSettings = ({ spec, masters }: Site, node: SiteNode, answerTo: QueryResultLookup): string =>
-  readdressEtcd(readFile(node, etcdSettingsPath(spec, layout), answerTo).text, node, masters) ?? '';
+export const readdressedEtcdSettings = ({ spec, nodes }: Site, node: SiteNode, answerTo: QueryResultLookup): string =>
+  readdressEtcd(readFile(node, etcdSettingsPath(spec, layout), answerTo).text, node, etcdNodes({ nodes })) ?? '';
 
 /** Refuses a master whose member would not start from its new data. */
 export const checkMemberStorage = ({ spec }: Site, node: SiteNode, answerTo: QueryResultLookup): Problem[] =>
@@ -143,7 +146,7 @@ export function readdressFiles(
   node: SiteNode,
   answerTo: QueryResultLookup,
 ): { files: FileResource[]; refused: Problem[] } {
-  const { spec, masters } = site;
+  const { spec } = site;
   const [files, refused]: [FileResource[], Problem[]] = [[], checkBoundAddresses(node, answerTo)];
   const edit = (wanted: string, mode: number, change: (text: string) => string | undefined) => {
     const { path, text } = readFile(node, wanted, answerTo);
@@ -158,14 +161,14 @@ export function readdressFiles(
   edit(layout.kubeletConfig, 0o644, (text) =>
     typeof resolvConf === 'string' ? withResolvConf(text, resolvConf, chosenByBarque) : text,
   );
-  if (!node.master) return { files, refused };
-
-  edit(manifestPath(layout, 'kube-apiserver'), 0o600, (text) => readdressApiServer(text, node));
+  if (node.master) edit(manifestPath(layout, 'kube-apiserver'), 0o600, (text) => readdressApiServer(text, node));
   const isStacked = spec.etcd.topology === 'stacked';
   // a stacked member's data is recovered by the binary in its image
-  edit(etcdSettingsPath(spec, layout), isStacked ? 0o600 : 0o644, (text) =>
-    isStacked && findEtcdContainer(text) === undefined ? undefined : readdressEtcd(text, node, masters),
-  );
+  if (node.etcd)
+    edit(etcdSettingsPath(spec, layout), isStacked ? 0o600 : 0o644, (text) =>
+      isStacked && findEtcdContainer(text) === undefined ? undefined : readdressEtcd(text, node, etcdNodes(site)),
+    );
+  if (!node.master) return { files, refused };
   for (const path of cniManifestPaths(spec))
     if (readFile(node, path, answerTo).text !== '')
       edit(path, 0o600, (text) => readdressCniManifest(text, spec.endpoint.address));
@@ -212,6 +215,7 @@ export function planOwnFiles(
       kind === core.firewall ? firewall(node) : (membership?.resources ?? []),
     ),
     ...(node.master ? (endpoint.peers?.(context, node) ?? []) : []),
+    ...(node.master && !node.etcd ? etcdBalancerMembers([...site.nodes, ...site.unreachable]) : []),
     ...sshSteps(node).flatMap(({ resources }) => resources),
   ];
 

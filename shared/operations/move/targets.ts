@@ -12,6 +12,7 @@ import type { ClusterSpec, NodeSpec } from '../../spec/cluster-spec.ts';
 import { type NodeLocation, withEndpointAddress, withLocation } from '../../spec/with-addresses.ts';
 import { type AddressEntry, listProblem, vipName } from './address-list.ts';
 import type { MoveRequest, MovingHost } from './request.ts';
+import { isControlPlane } from '../../spec/roles.ts';
 
 export type Targets = Pick<MoveRequest, 'hosts' | 'endpoint'>;
 
@@ -190,6 +191,6 @@ export function chooseStrategy(record: ClusterRecord, { hosts, endpoint }: Targe
   const unmoved = listSkippedNodes(record);
   const isUnmoved = ({ name }: MovingHost) => unmoved.some((node) => node.name === name);
   const changesCluster = endpoint.from !== endpoint.to || hosts.some((host) => changesNodeAddress(host) && !isUnmoved(host));
-  if (changesCluster || listUnmovedNodes(record).some(({ master }) => master)) return 'all-at-once';
+  if (changesCluster || listUnmovedNodes(record).some(isControlPlane)) return 'all-at-once';
   return unmoved.length > 0 ? 'catch-up' : undefined;
 }

@@ -9,27 +9,35 @@ import { stepId } from '../../plan/step-draft.ts';
 import { autoRenewal, renewalDocuments, renewalScript, renewalService, renewalTimer } from '../../templates/auto-renewal.ts';
 import { etcdClientPki } from './etcd.ts';
 import type { StepDraft } from './step.ts';
+import { hasEtcdRole, isControlPlane } from '../../spec/roles.ts';
 
 const { directory, script, kubeadmConfig, etcdAuthorityKey, service, timer } = autoRenewal;
 
 /** The configuration with which a master renews. It follows the master's kubeadm, which refuses that of an older version. */
 export const renewalKubeadmConfig = ({ spec }: Site, node: SiteNode): Resource[] =>
-  node.master && spec.certificates.autoRenew === true
+  isControlPlane(node) && spec.certificates.autoRenew === true
     ? [
         { kind: 'directory', path: directory, mode: 0o700 },
         { kind: 'file', path: kubeadmConfig, mode: 0o600, content: renewalDocuments(spec, node) },
       ]
     : [];
 
-/** Installs the timer that renews each master's certificates, if the spec enables `autoRenew`. */
+export const renewalScriptFile = (site: Pick<Site, 'spec' | 'nodes'>, node: SiteNode): Resource => ({
+  kind: 'file',
+  path: script,
+  mode: 0o600,
+  content: renewalScript(site, node, etcdClientPki(site.spec, layout)),
+});
+
+/** Installs the timer that renews the certificates of each master and etcd host, if the spec enables `autoRenew`. */
 export function renewalTimers(site: Site): StepDraft[] {
-  const { spec, masters, first: firstMaster } = site;
+  const { spec, nodes, first: firstMaster } = site;
   if (spec.certificates.autoRenew !== true) return [];
   const etcdCaKeyResources: Resource[] = [
     { kind: 'directory', path: `${directory}/pki`, mode: 0o700 },
     { kind: 'file', path: etcdAuthorityKey, mode: 0o600, content: [secret(pkiNames.etcdAuthority.key)] },
   ];
-  return masters.map((node) => ({
+  return nodes.filter(isControlPlane).map((node) => ({
     phase: 'add-ons',
     kind,
     node,
@@ -37,11 +45,13 @@ export function renewalTimers(site: Site): StepDraft[] {
     resources: [
       ...renewalKubeadmConfig(site, node),
       ...(spec.etcd.topology === 'external' ? etcdCaKeyResources : []),
-      { kind: 'file', path: script, mode: 0o600, content: renewalScript(site, node, etcdClientPki(spec, layout)) },
+      renewalScriptFile(site, node),
       { kind: 'file', path: unitPath(service), mode: 0o644, content: renewalService },
       { kind: 'file', path: unitPath(timer), mode: 0o644, content: renewalTimer(spec) },
       { kind: 'service', unit: timer, started: true, watch: [unitPath(service), unitPath(timer)] },
     ],
+    // the first etcd host changes how the script finds the masters
+    ...(hasEtcdRole(spec) && { membership: { dependsOn: 'masters', resources: [renewalScriptFile(site, node)] } }),
   }));
 }
 

@@ -3,7 +3,7 @@ import { buildTestSite, type SiteOverrides } from '../../../test/fixtures/findin
 import { buildTestSpec } from '../../../test/fixtures/site.ts';
 import type { FileResource } from '../../plan/resources/file.ts';
 import { etcdFiles } from '../../spec/etcd-files.ts';
-import { certificates, etcdMemberPki } from './certificates.ts';
+import { certificates, etcdPki } from './certificates.ts';
 import { etcdClientPki } from './etcd.ts';
 import { layout } from '../../model/layout.ts';
 
@@ -62,7 +62,7 @@ describe('the certificates installed on a master for kubeadm', () => {
 describe('the certificate files of an external etcd member', () => {
   const planMemberFiles = (files: 'standard' | 'classic') => {
     const site = buildTestSite({ spec: { etcd: { ...buildTestSpec().etcd, files } } });
-    return { site, paths: etcdMemberPki(site, site.first).map((file) => file.path) };
+    return { site, paths: etcdPki(site, site.first).map((file) => file.path) };
   };
 
   test("use kubeadm's file names, or .pem names with `etcd.files: classic`", () => {

@@ -3,7 +3,7 @@ import { listKubeadmLeaves } from '../../cluster/certificates/leaves.ts';
 import { certificate, secret } from '../../model/content.ts';
 import { layout } from '../../model/layout.ts';
 import { kubernetesAnchor, pkiNames, type PairNames } from '../../model/pki-names.ts';
-import { etcdFilesOn } from '../../spec/etcd-files.ts';
+import { etcdFilesOn, etcdFiles } from '../../spec/etcd-files.ts';
 import type { FileResource } from '../../plan/resources/file.ts';
 import { isJoining, type Site, type SiteNode } from '../../cluster/site.ts';
 import { stepId } from '../../plan/step-draft.ts';
@@ -69,17 +69,21 @@ export const certificates = (site: Site): StepDraft[] =>
             ...certificatePair(`${layout.kubernetesPki}/etcd`, 'ca', pkiNames.etcdAuthority),
           ]
         : []),
+      ...(node.etcd
+        ? []
+        : [{ kind: 'directory', path: etcdFiles(site.spec).directory, mode: 0o755 } as const, ...etcdPki(site, node)]),
       ...leafCertificates(site, node),
     ],
   }));
 
-/** The files of an external etcd member: its own certificates, the CA certificate, and the API server's client certificate. */
-export function etcdMemberPki({ spec }: Pick<Site, 'spec'>, node: Pick<SiteNode, 'name' | 'layout'>): FileResource[] {
+/** A node's files of an external etcd: the CA certificate, its member's certificates, and the API server's client certificate. */
+export function etcdPki({ spec }: Pick<Site, 'spec'>, node: Pick<SiteNode, 'name' | 'layout' | 'etcd'>): FileResource[] {
   const { ca, server, peer, client } = etcdFilesOn(spec, node.layout);
   return [
     { kind: 'file', path: ca, mode: 0o644, content: [certificate(pkiNames.etcdAuthority.certificate)] },
-    ...keyPairFiles(server, pkiNames.etcdServer(node.name)),
-    ...keyPairFiles(peer, pkiNames.etcdPeer(node.name)),
+    ...(node.etcd
+      ? [...keyPairFiles(server, pkiNames.etcdServer(node.name)), ...keyPairFiles(peer, pkiNames.etcdPeer(node.name))]
+      : []),
     ...keyPairFiles(client, pkiNames.etcdClient),
   ];
 }

@@ -8,12 +8,12 @@ import type { CleanupStep, ObservedCluster, PlannedOperation } from '../operatio
 import { listKubeNodes } from './drain.ts';
 import { etcdClientPki } from './etcd.ts';
 import { apiServerUrl, healthCheck, type RestartSite } from './restart.ts';
+import { type ControlPlaneRoles, etcdNodes } from '../../spec/roles.ts';
 
-export interface ClusterHost {
+export interface ClusterHost extends ControlPlaneRoles {
   readonly name: string;
   /** The name of its Kubernetes node. */
   readonly hostname: string;
-  readonly master: boolean;
   readonly layout: HostLayout;
 }
 
@@ -69,7 +69,7 @@ export const controlPlaneOf = (site: RestartSite): ControlPlane<SiteNode> => ({
   masters: site.masters,
   first: site.first,
   apiServerUrl: (master) => apiServerUrl(site, master),
-  etcdOf: ({ master, layout }) => (master ? { members: site.masters.length, pki: etcdClientPki(site.spec, layout) } : undefined),
+  etcdOf: ({ etcd, layout }) => (etcd ? { members: etcdNodes(site).length, pki: etcdClientPki(site.spec, layout) } : undefined),
   vipRelease: resolveEndpoint(site.spec.endpoint).vipRelease,
 });
 

@@ -8,7 +8,7 @@ import type { CommandResource } from '../../plan/resources/command.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
 import type { ClusterSpec } from '../../spec/cluster-spec.ts';
 import { etcdctl } from '../../cluster/health/etcd.ts';
-import { isJoining, type Site, type SiteNode } from '../../cluster/site.ts';
+import { isJoining, type Site, type SiteNode, firstMember } from '../../cluster/site.ts';
 import { ignoredPreflightErrorsForCgroupV1 } from '../../spec/system-verification.ts';
 import { listKubeadmAddOns } from '../../templates/add-ons.ts';
 import { kubeletKubeconfig } from '../../templates/kubelet.ts';
@@ -34,7 +34,7 @@ import { bootstrapEtcd, bootstrapsEtcd, existingClusterPatch, memberHoldsCluster
 import { hardeningFiles } from './hardening.ts';
 import { kubeletFiles } from './kubelet.ts';
 import { leafCertificateFiles } from './leaf-files.ts';
-import { stepId } from '../../plan/step-draft.ts';
+import { stepId, type StepId } from '../../plan/step-draft.ts';
 import type { StepDraft } from './step.ts';
 import { reconcileEndpointHosts } from './endpoint-hosts.ts';
 import { controlPlaneConfigPath, kubeletSettingsPath } from './reconfigure/kubeadm-manifests.ts';
@@ -74,16 +74,25 @@ export function controlPlane(site: Site): StepDraft[] {
   ];
 }
 
-/** Phase 12: the workers join. */
+/** The steps after which a node's external member votes. */
+const memberSteps = (node: SiteNode): StepId[] => [stepId(core.etcd, node), stepId(core.etcdPromoteLearner, node)];
+
+/** Phase 12: the workers join, and the nodes that run only etcd. */
 export function workers(site: Site): StepDraft[] {
   const leafFiles = preissuedCertificates(site);
   return site.workers.map((node) => ({
     phase: 'workers',
     kind: core.join,
     node,
-    needs: [stepId(core.init, site.first), stepId(core.kubernetes, node), stepId(core.images, node)],
+    needs: [
+      stepId(core.init, site.first),
+      stepId(core.kubernetes, node),
+      stepId(core.images, node),
+      ...(node.etcd ? memberSteps(node) : []),
+    ],
     risk: 'irreversible',
     resources: [
+      ...(node.etcd && isJoining(site, node) ? [beforeJoining(site, node)] : []),
       ...configuration(site, node, kubeadmJoin),
       ...leafFiles(node),
       {
@@ -136,7 +145,7 @@ function init(site: Site, leafFiles: readonly Resource[]): StepDraft {
     guard: {
       absent: layout.completed,
       // otherwise kubeadm itself refuses a data directory that is not empty
-      ...(spec.etcd.topology === 'external' && { printsNothing: etcdHoldsCluster(spec) }),
+      ...(spec.etcd.topology === 'external' && { printsNothing: etcdHoldsCluster(site) }),
       ...(hasMemberData && { printsNothing: memberHoldsCluster(firstMaster.storage.etcd) }),
     },
     ...(hasMemberData && { inputs: [existingClusterPatch] }),
@@ -146,7 +155,8 @@ function init(site: Site, leafFiles: readonly Resource[]): StepDraft {
   };
   const needs = [
     ...[core.certificates, core.kubernetes, core.controlPlaneImages].map((kind) => stepId(kind, firstMaster)),
-    ...(spec.etcd.topology === 'external' ? [stepId(core.etcdQuorum, firstMaster)] : []),
+    ...(spec.etcd.topology === 'external' ? [stepId(core.etcdQuorum, firstMember(site))] : []),
+    ...(firstMaster.etcd ? [] : [stepId(core.etcdBalancer, firstMaster)]),
     ...stepIds(endpoint(site).filter(({ node }) => node === firstMaster)),
     ...stepIds(reconcileEndpointHosts(site)),
   ];
@@ -162,9 +172,10 @@ function init(site: Site, leafFiles: readonly Resource[]): StepDraft {
 }
 
 /** A command that prints a key if Kubernetes has stored anything in this etcd, and fails if etcd has no quorum to answer. */
-const etcdHoldsCluster = (spec: ClusterSpec): readonly string[] => [
+const etcdHoldsCluster = (site: Site): readonly string[] => [
   `${layout.bin}/etcdctl`,
-  ...etcdctl(etcdClientPki(spec, layout)),
+  // no load balancer runs before the kubelet does
+  ...etcdctl(etcdClientPki(site.spec, layout), site.first.etcd ? undefined : `https://${firstMember(site).nodeAddress}:2379`),
   ...['get', '/registry/', '--prefix', '--keys-only', '--limit=1'],
 ];
 
@@ -181,7 +192,7 @@ function joinMaster(site: Site, node: SiteNode, previous: SiteNode, leafFiles: r
   const needs = [
     predecessor,
     ...[core.certificates, core.kubernetes, core.images].map((kind) => stepId(kind, node)),
-    ...(external ? [stepId(core.etcd, node), stepId(core.etcdPromoteLearner, node)] : []),
+    ...(external ? (node.etcd ? memberSteps(node) : [stepId(core.etcdBalancer, node)]) : []),
   ];
   const files = [
     ...configuration(site, node, kubeadmJoin),

@@ -1,4 +1,4 @@
-// How a master that has been an etcd member becomes one again, as a learner without data.
+// How a node that has been an etcd member becomes one again, as a learner without data.
 import type { Site, SiteNode } from '../../cluster/site.ts';
 import { type Content, deferredInitialCluster } from '../../model/content.ts';
 import type { EtcdMemberName } from '../../model/etcd-member.ts';
@@ -45,7 +45,7 @@ function replaceJoinFlags(value: unknown): unknown {
   });
 }
 
-/** A member's entry in etcd's member list. @param through the master whose member changes it */
+/** A member's entry in etcd's member list. @param through the node whose member changes it */
 export const memberEntry = (
   { spec }: Pick<Site, 'spec'>,
   through: SiteNode,
@@ -61,7 +61,7 @@ export const memberEntry = (
 });
 
 /** Starts an external member as a learner. Its unit starts without data only while the marker exists. */
-export const startExternalLearner = (site: Pick<Site, 'spec' | 'masters' | 'cluster'>, node: SiteNode): Resource[] => [
+export const startExternalLearner = (site: Pick<Site, 'spec' | 'nodes' | 'cluster'>, node: SiteNode): Resource[] => [
   { kind: 'file', path: barqueFiles.etcdBootstrapMarker, mode: 0o600, content: `${site.cluster}\n` },
   { ...etcdService(site, node), readinessProbe: etcdLearnerProbe(site, node) },
 ];

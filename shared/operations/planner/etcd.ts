@@ -10,35 +10,37 @@ import type { ServiceResource, ReadinessProbe } from '../../plan/resources/servi
 import type { ClusterSpec } from '../../spec/cluster-spec.ts';
 import { etcdctl } from '../../cluster/health/etcd.ts';
 import { etcdOwnStatusQuery } from '../../cluster/health/etcd-leader.ts';
-import { isJoining, type Site, type SiteNode } from '../../cluster/site.ts';
+import { isJoining, type Site, type SiteNode, firstMember } from '../../cluster/site.ts';
 import { etcdFiles, etcdFilesOn } from '../../spec/etcd-files.ts';
 import { etcdEnvironment, etcdUnit, memberName } from '../../templates/etcd.ts';
-import { etcdMemberPki } from './certificates.ts';
+import { etcdPki } from './certificates.ts';
 import { afterPrepare } from './prepare.ts';
 import { archOf, binaryResources } from '../../bundle/resources.ts';
 import { stepId } from '../../plan/step-draft.ts';
 import type { StepDraft } from './step.ts';
+import { etcdNodes } from '../../spec/roles.ts';
 
 /**
- * Plans an external etcd on the masters, which must have a quorum before anything else uses it. Stacked etcd is installed by
+ * Plans an external etcd, which must have a quorum before anything else uses it. Stacked etcd is installed by
  * kubeadm.
  */
 export function etcd(site: Site): StepDraft[] {
   if (site.spec.etcd.topology !== 'external') return [];
-  const joining = site.masters.filter((node) => isJoining(site, node));
+  const [members, asked] = [etcdNodes(site), firstMember(site)];
+  const joining = members.filter((node) => isJoining(site, node));
   return [
-    ...site.masters.flatMap((node) => [installBinariesStep(site, node), memberStep(site, node)]),
+    ...members.flatMap((node) => [installBinariesStep(site, node), memberStep(site, node)]),
     ...joining.flatMap((node, index) => membershipSteps(site, node, joining[index - 1])),
     {
       phase: 'etcd',
       kind: core.etcdQuorum,
-      node: site.first,
-      needs: site.masters.map((m) => stepId(core.etcd, m)),
+      node: asked,
+      needs: members.map((member) => stepId(core.etcd, member)),
       risk: 'read-only',
       resources: [
         {
           kind: 'health-check',
-          check: { name: 'etcd-quorum', members: site.masters.length, pki: etcdClientPki(site.spec, site.first.layout) },
+          check: { name: 'etcd-quorum', members: members.length, pki: etcdClientPki(site.spec, asked.layout) },
           timeoutSeconds: 60,
         },
       ],
@@ -47,7 +49,7 @@ export function etcd(site: Site): StepDraft[] {
 }
 
 /** The service of an external etcd member. */
-export const etcdService = (site: Pick<Site, 'spec' | 'masters'>, node: SiteNode): ServiceResource => ({
+export const etcdService = (site: Pick<Site, 'spec' | 'nodes'>, node: SiteNode): ServiceResource => ({
   kind: 'service',
   unit: node.layout.etcdUnit,
   started: true,
@@ -60,12 +62,12 @@ export const etcdService = (site: Pick<Site, 'spec' | 'masters'>, node: SiteNode
  * restarted, because peers that are just starting need it. Peers are probed on their peer port, where a waiting member responds
  * too.
  */
-const memberReadinessProbe = ({ spec, masters }: Pick<Site, 'spec' | 'masters'>, node: SiteNode): ReadinessProbe => ({
+const memberReadinessProbe = ({ spec, nodes }: Pick<Site, 'spec' | 'nodes'>, node: SiteNode): ReadinessProbe => ({
   // the same read as `endpoint health`, which fails while an alarm is active
   argv: [node.layout.etcdctl, ...etcdctl(etcdClientPki(spec, node.layout)), 'get', 'health'],
   restart: false,
-  others: masters
-    .filter((master) => master !== node)
+  others: etcdNodes({ nodes })
+    .filter((member) => member !== node)
     .map(({ name, nodeAddress }) => ({ name, argv: peerProbeCommand(node.layout, etcdFilesOn(spec, node.layout), nodeAddress) })),
   timeoutSeconds: 300,
 });
@@ -87,7 +89,7 @@ const peerProbeCommand = (layout: HostLayout, { ca, peer }: EtcdFiles, address: 
 /** The files that an external member reads at start. */
 const watchedFiles = (site: Pick<Site, 'spec'>, node: SiteNode): string[] => [
   node.layout.etcd,
-  ...etcdMemberPki(site, node).map((file) => file.path),
+  ...etcdPki(site, node).map((file) => file.path),
   etcdFilesOn(site.spec, node.layout).environment,
   unitPath(node.layout.etcdUnit),
 ];
@@ -95,7 +97,7 @@ const watchedFiles = (site: Pick<Site, 'spec'>, node: SiteNode): string[] => [
 /** kubeadm's PKI directory for a stacked member. */
 const stackedPki = (layout: HostLayout): string => `${layout.kubernetesPki}/etcd`;
 
-/** The files that etcdctl needs on a master, in either topology. */
+/** The files that etcdctl needs on a master or an etcd host, in either topology. */
 export function etcdClientPki(spec: ClusterSpec, layout: HostLayout): EtcdClientPki {
   const { ca, client } = etcdFilesOn(spec, layout);
   if (spec.etcd.topology === 'external') return { ca, ...client };
@@ -106,7 +108,7 @@ export function etcdClientPki(spec: ClusterSpec, layout: HostLayout): EtcdClient
   };
 }
 
-/** The serving certificate and key of a master's etcd member. */
+/** The serving certificate and key of a node's etcd member. */
 export function etcdServerFiles(spec: ClusterSpec, layout: HostLayout): EtcdFiles['server'] {
   if (spec.etcd.topology === 'external') return etcdFilesOn(spec, layout).server;
   return { certificate: `${stackedPki(layout)}/server.crt`, key: `${stackedPki(layout)}/server.key` };
@@ -133,23 +135,23 @@ const addMemberTimeoutSeconds = 60;
 const catchUpTimeoutSeconds = 3600;
 
 /**
- * Adds a joining master to etcd as a learner before its member starts, and promotes it once it has caught up. Masters join
+ * Adds a joining node to etcd as a learner before its member starts, and promotes it once it has caught up. Members join
  * sequentially, because etcd allows one learner at a time.
  */
 function membershipSteps(site: Site, node: SiteNode, previous: SiteNode | undefined): StepDraft[] {
-  const { spec, first: firstMaster } = site;
+  const asked = firstMember(site);
   const change = (wanted: EtcdMemberResource['wanted'], timeoutSeconds: number): EtcdMemberResource => ({
     kind: 'etcd-member',
     member: memberName(node),
     wanted,
-    pki: etcdClientPki(spec, firstMaster.layout),
+    pki: etcdClientPki(site.spec, asked.layout),
     timeoutSeconds,
   });
   return [
     {
       phase: 'etcd',
       kind: core.etcdAddLearner,
-      node: firstMaster,
+      node: asked,
       target: node,
       needs: [stepId(core.etcdProgram, node), ...(previous === undefined ? [] : [stepId(core.etcdPromoteLearner, previous)])],
       // a node with data only has to be in the member list; one without must be a learner that has never run
@@ -158,7 +160,7 @@ function membershipSteps(site: Site, node: SiteNode, previous: SiteNode | undefi
     {
       phase: 'etcd',
       kind: core.etcdPromoteLearner,
-      node: firstMaster,
+      node: asked,
       target: node,
       needs: [stepId(core.etcd, node)],
       resources: [change('voter', catchUpTimeoutSeconds)],
@@ -175,7 +177,7 @@ export function etcdSettings(site: Site, node: SiteNode): FileResource {
 
 function memberStep(site: Site, node: SiteNode): StepDraft {
   const isJoiningMember = isJoining(site, node);
-  const pki = etcdMemberPki(site, node);
+  const pki = etcdPki(site, node);
   const { directory } = etcdFiles(site.spec);
   const unit = unitPath(node.layout.etcdUnit);
   return {
@@ -183,7 +185,9 @@ function memberStep(site: Site, node: SiteNode): StepDraft {
     kind: core.etcd,
     node,
     // all members start at about the same time, so that none waits for another's binary to be installed
-    needs: isJoiningMember ? [stepId(core.etcdAddLearner, node)] : site.masters.map((master) => stepId(core.etcdProgram, master)),
+    needs: isJoiningMember
+      ? [stepId(core.etcdAddLearner, node)]
+      : etcdNodes(site).map((member) => stepId(core.etcdProgram, member)),
     resources: [
       { kind: 'directory', path: directory, mode: 0o755 },
       ...pki,

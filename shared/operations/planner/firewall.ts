@@ -6,6 +6,7 @@ import { ipv6Networks } from '../../spec/dual-stack.ts';
 import { flowsToRole, ipv6Flows } from '../../needs/flows.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
 import type { Site, SiteNode } from '../../cluster/site.ts';
+import { etcdNodes } from '../../spec/roles.ts';
 
 /** Opens a node's firewalls for cluster traffic. Empty if none is active, or if the spec leaves them to the user. */
 export const nodeFirewallResources = (site: Site, node: SiteNode): Resource[] =>
@@ -30,11 +31,12 @@ export function nodeFirewallRules(
     aggregateCidrs(hosts.filter(({ name }) => name !== node.name).map(({ nodeAddress }) => nodeAddress));
   const sources = {
     masters: addresses([...masters, ...unreachable.filter(({ master }) => master)]),
+    etcd: addresses(etcdNodes({ nodes: [...nodes, ...unreachable] })),
     nodes: addresses([...nodes, ...unreachable]),
     pods: [podSubnet],
     anybody: ['0.0.0.0/0'],
   };
-  const rules = flowsToRole(node.master ? 'master' : 'worker', spec, node.port).flatMap((flow) =>
+  const rules = flowsToRole(node, spec, node.port).flatMap((flow) =>
     flow.clients.who
       .flatMap((client) => sources[client])
       // VRRP from a removed master that is powered on again must get through, or two hosts would hold the VIP

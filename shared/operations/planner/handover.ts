@@ -11,6 +11,7 @@ import { removeScheduledBackup } from './scheduled-backup.ts';
 import { stepId } from '../../plan/step-draft.ts';
 import { appliedSpecContent } from '../../spec/free-form.ts';
 import type { StepDraft } from './step.ts';
+import { isControlPlane } from '../../spec/roles.ts';
 
 export const removeBlobStores = [`${layout.state}/blobs`, layout.programStore].map((path) => ({ kind: 'absent', path }) as const);
 
@@ -48,8 +49,9 @@ export function finalCleanupSteps(site: Site): StepDraft[] {
         ...legacyKeyBackups(node).map((path) => ({ kind: 'absent', path }) as const),
         ...restoreOtherCnis(spec, node),
         ...(node.master ? unusedRegistryCleanup : []),
-        ...(node.master && !spec.backup ? removeScheduledBackup : []),
-        ...(node.master ? [...removeRenewalTimer(site), applied] : []),
+        ...(node.etcd && !spec.backup ? removeScheduledBackup : []),
+        ...(isControlPlane(node) ? removeRenewalTimer(site) : []),
+        ...(node.master ? [applied] : []),
         ...(node.master && (scope.kind === 'create' || scope.joining.has(node.name))
           ? [{ kind: 'file', path: layout.completed, mode: 0o600, content: `${cluster}\n` } as const]
           : []),

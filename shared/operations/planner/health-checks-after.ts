@@ -9,10 +9,11 @@ import type { StepDraft } from './step.ts';
 import { systemPodsReady } from './verify.ts';
 import { verifyEndpointHosts } from './endpoint-hosts.ts';
 import { healthCheck } from './restart.ts';
+import { etcdNodes } from '../../spec/roles.ts';
 
 /**
  * Plans the health checks that follow `steps`: nodes, system pods, etcd, the VIP and endpoint hosts (dedicated load balancers).
- * They run on a reachable master. The etcd check is skipped while any master is unreachable.
+ * They run on a reachable master. The etcd check is skipped while any member is unreachable.
  * @param podOptions `onlyOnHosts` if nodes that joined without Barque may lose the API
  */
 export function healthChecksAfter(
@@ -26,6 +27,7 @@ export function healthChecksAfter(
   }: Pick<Site, 'spec' | 'nodes' | 'masters' | 'first' | 'unreachable' | 'endpointHosts'>,
   steps: readonly StepDraft[],
   podOptions: { readonly onlyOnHosts?: true } = {},
+  members: number = etcdNodes({ nodes }).length,
 ): StepDraft[] {
   const { vip } = resolveEndpoint(spec.endpoint);
   const needs = steps.map(({ kind, node, target = node }) => stepId(kind, target));
@@ -40,12 +42,12 @@ export function healthChecksAfter(
   return [
     checkStep(healthCheckKinds.nodesReady, { name: 'nodes-ready', nodes: healthCheckHosts(nodes) }, 240),
     checkStep(healthCheckKinds.systemPodsReady, { ...systemPodsReady({ spec, nodes, unreachable }), ...podOptions }, 240),
-    ...(unreachable.some(({ master }) => master)
+    ...(unreachable.some(({ etcd }) => etcd)
       ? []
       : [
           checkStep(
             healthCheckKinds.etcdHealth,
-            { name: 'etcd-quorum', members: masters.length, pki: etcdClientPki(spec, firstMaster.layout) },
+            { name: 'etcd-quorum', members, pki: etcdClientPki(spec, firstMaster.layout) },
             60,
           ),
         ]),

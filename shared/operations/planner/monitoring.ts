@@ -41,7 +41,7 @@ export function planMonitoring(
       return service ? [{ id: `Service ${name}`, kind: 'tcp', ...service }] : [];
     }),
   ];
-  const from = [...workers, ...masters].map(({ name }) => name);
+  const from = [...workers.filter(({ etcd }) => !etcd), ...masters].map(({ name }) => name);
   return {
     monitoring: { probes, periodMs: 500, timeoutMs: 3000, from: [...new Set(from)], disruptiveSteps: [] },
     // a resumed run may find no API server

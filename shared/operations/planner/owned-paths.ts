@@ -5,6 +5,8 @@ import { requiredBundleParts } from '../../needs/required-parts.ts';
 import type { ClusterSpec } from '../../spec/cluster-spec.ts';
 import { etcdFiles } from '../../spec/etcd-files.ts';
 import { defaultStorage, type NamedNode } from '../../spec/resolve.ts';
+import { isControlPlane } from '../../spec/roles.ts';
+import { etcdBalancer, etcdBalancerFiles } from '../../components/etcd-balancer/balancer.ts';
 
 // The paths that Barque and Kubernetes create on a host. A reset deletes nothing else, and keeps even these paths if they
 // existed before the deployment.
@@ -12,7 +14,7 @@ import { defaultStorage, type NamedNode } from '../../spec/resolve.ts';
 /** A directory, and shell patterns for the cluster's entries in it. The directory itself is removed once it is empty. */
 export type OwnedPaths = readonly [directory: string, name: string, ...more: string[]];
 
-type Host = Pick<NamedNode, 'master' | 'storage'>;
+type Host = Pick<NamedNode, 'master' | 'etcd' | 'storage'>;
 
 const baseName = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
 const parentOf = (path: string): string => path.slice(0, path.lastIndexOf('/'));
@@ -74,10 +76,10 @@ function etcdPaths(spec: ClusterSpec, { storage }: Host): OwnedPaths[] {
 
 /** The data and the configuration of Kubernetes on a node, inner directories first. */
 export function kubernetesPaths(spec: ClusterSpec, node: Host): OwnedPaths[] {
-  const { storage, master } = node;
+  const { storage } = node;
   const kubeconfigs = ['admin', 'super-admin', 'kubelet', 'bootstrap-kubelet', 'controller-manager', 'scheduler'];
   const all: OwnedPaths[] = [
-    ...(master ? etcdPaths(spec, node) : []),
+    ...(isControlPlane(node) ? etcdPaths(spec, node) : []),
     [storage.containerd, 'io.containerd.*', 'tmpmounts'],
     // kubeadm writes into the default directory regardless of the kubelet's root directory
     ...[...new Set([storage.kubelet, defaultStorage.kubelet])].flatMap(kubeletPaths),
@@ -90,7 +92,7 @@ export function kubernetesPaths(spec: ClusterSpec, node: Host): OwnedPaths[] {
       `/usr/libexec/kubernetes${subpath}`,
       tempFilePattern,
     ]),
-    [layout.staticPods, tempFilePattern, ...controlPlaneManifests, ...endpointManifests],
+    [layout.staticPods, tempFilePattern, ...controlPlaneManifests, ...endpointManifests, baseName(etcdBalancerFiles.pod)],
     [
       '/etc/kubernetes/hardening',
       tempFilePattern,
@@ -126,6 +128,7 @@ export const installationPaths = (spec: ClusterSpec): OwnedPaths[] => [
       ...['backup-etcd', 'containerd.toml', 'control-plane.yaml', 'crictl.yaml', 'etcd.yaml', 'firewall', 'join.conf'],
       ...['kubeadm.yaml', 'kubelet.yaml', 'manifests', 'patches', 'registry', 'renewal', 'resolv.conf', 'time.conf'],
       ...endpointNames('config'),
+      baseName(etcdBalancer.directory),
     ].toSorted(),
   ],
   [
@@ -146,6 +149,7 @@ export const statePaths: readonly OwnedPaths[] = [
     'containerd',
     'nri',
     ...endpointNames('run'),
+    baseName(etcdBalancer.run),
     'stamps',
     'digests',
     '.kube',

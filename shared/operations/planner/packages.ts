@@ -72,7 +72,8 @@ export function kubernetes(site: Site, node: SiteNode): StepDraft {
     resources: [
       ...binaryResources(bundle, archOf(node), [
         ...kubernetesBinaries,
-        ...(node.master && spec.etcd.topology === 'stacked' ? etcdToolBinaries : []),
+        // an external member gets them with etcd
+        ...(node.master && !(node.etcd && spec.etcd.topology === 'external') ? etcdToolBinaries : []),
         // kubeadm needs crictl before 1.31
         ...(findBinary(bundle, 'crictl', archOf(node)) ? ['crictl'] : []),
       ]),

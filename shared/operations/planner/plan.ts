@@ -23,6 +23,8 @@ import { sortTopologically } from './topological.ts';
 import { nodeSshSteps } from './trust.ts';
 import { verify } from './verify.ts';
 import { reconcileEndpointHosts } from './endpoint-hosts.ts';
+import { isControlPlane } from '../../spec/roles.ts';
+import { etcdBalancers } from './etcd-balancer.ts';
 
 /** The CNI waits for its images: a master may be registered before it has them, and its kubelet must not try to pull them. */
 const networkAfterImages = (site: Site): StepDraft[] =>
@@ -39,6 +41,7 @@ const phasePlanners: readonly ((site: Site) => StepDraft[])[] = [
   images,
   certificates,
   etcd,
+  etcdBalancers,
   endpoint,
   reconcileEndpointHosts,
   controlPlane,
@@ -92,12 +95,12 @@ export const buildPlan = (site: Pick<Site, 'spec' | 'first'>, drafts: readonly S
 });
 
 /**
- * The critical path: the first master up to its init, together with the other masters' etcd members; then the joins. Steps that
+ * The critical path: the first master up to its init, together with etcd's members; then the joins. Steps that
  * nothing waits for, such as Helm, come last.
  */
 function priority(site: Pick<Site, 'first'>, { node, phase }: StepDraft): number {
   if (phase === 'add-ons') return 0;
-  const role = (n: SiteNode) => (n === site.first ? 3 : n.master ? 2 : 1);
+  const role = (n: SiteNode) => (n === site.first ? 3 : isControlPlane(n) ? 2 : 1);
   const earlyPhaseBonus = phase === 'prepare' || phase === 'etcd' ? 10 : 0;
   return role(node) + earlyPhaseBonus;
 }

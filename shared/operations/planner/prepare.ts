@@ -157,11 +157,11 @@ export function serviceRouteResources({ spec }: Pick<Site, 'spec'>, { nodeAddres
 }
 
 /** Disables proxies for the units even if none is set now: a proxy added later would cut the node off at its next boot. */
-const noProxyDropIns = ({ spec }: Site, { master }: SiteNode): Resource[] =>
+const noProxyDropIns = ({ spec }: Site, { etcd }: SiteNode): Resource[] =>
   [
     resolveRuntime(spec.runtime).unit,
     layout.kubeletUnit,
-    ...(master && spec.etcd.topology === 'external' ? [layout.etcdUnit] : []),
+    ...(etcd && spec.etcd.topology === 'external' ? [layout.etcdUnit] : []),
   ].map((unit) => ({ kind: 'file', ...noProxyDropIn(unit), mode: 0o644 }));
 
 /** Whether kernel modules come from an OS package, and so are loaded only after that package is installed. */

@@ -8,6 +8,7 @@ import { resolveEndpoint } from '../../components/chosen.ts';
 import { apiPort } from '../../spec/resolve.ts';
 import { etcdClientPki, etcdService, etcdServerFiles } from './etcd.ts';
 import { apiServerCertificateServed, etcdCertificateServed } from './served-certificates.ts';
+import { etcdNodes } from '../../spec/roles.ts';
 
 /** The input for planning a restart. A restart installs nothing, so it needs no bundle. */
 export type RestartSite = Pick<Site, 'spec' | 'nodes' | 'masters' | 'first' | 'unreachable' | 'skippedSteps'>;
@@ -41,31 +42,36 @@ export const masterEndpointPods = ({ endpoint }: RestartSite['spec']): string[] 
   (resolveEndpoint(endpoint).pods ?? []).flatMap(({ name, on }) => (on === 'masters' ? [name] : []));
 export const etcdCertificateCheck = ({ spec }: RestartSite, { layout }: SiteNode): HealthCheckResource =>
   healthCheck(etcdCertificateServed(layout, etcdClientPki(spec, layout), etcdServerFiles(spec, layout).certificate), 60);
-export const etcdQuorum = ({ spec, masters }: RestartSite, { layout }: SiteNode, seconds: number): HealthCheckResource =>
-  healthCheck({ name: 'etcd-quorum', members: masters.length, pki: etcdClientPki(spec, layout) }, seconds);
+export const etcdQuorum = ({ spec, nodes }: RestartSite, { layout }: SiteNode, seconds: number): HealthCheckResource =>
+  healthCheck({ name: 'etcd-quorum', members: etcdNodes({ nodes }).length, pki: etcdClientPki(spec, layout) }, seconds);
 
-/** Builds a master's update: with new etcd certificates or flags, etcd restarts before the other changes. */
+/** Builds a node's update: with new etcd certificates or flags, its member restarts before the other changes. */
 export function withEtcdRestart(
   site: RestartSite,
   node: SiteNode,
   etcdConfigChanges: readonly Resource[],
   changes: readonly Resource[],
 ): { readonly etcdChanges: readonly Resource[]; readonly changes: readonly Resource[] } {
-  if (etcdConfigChanges.length === 0) return { etcdChanges: [], changes };
+  if (etcdConfigChanges.length === 0 || !node.etcd) return { etcdChanges: [], changes: [...etcdConfigChanges, ...changes] };
   const restart = site.spec.etcd.topology === 'external' ? etcdService(site, node) : staticPods(node, [etcdPod(node)]);
   return { etcdChanges: [...etcdConfigChanges, restart], changes: [etcdCertificateCheck(site, node), ...changes] };
 }
 
 /**
- * Stops a master's API server if it is older than this file. etcd waits 7 s for the watches of a running API server before it
+ * Stops the API server beside a member if it is older than this file. etcd waits 7 s for the watches of a running API server before it
  * exits, so this comes just before etcd's restart, and after the API server's own files.
  */
-export const stopApiServer = ({ hostname }: SiteNode, watch: string): RestartedResource => ({
-  kind: 'restarted',
-  containers: [{ namespace: 'kube-system', pod: `kube-apiserver-${hostname}`, container: 'kube-apiserver' }],
-  watch,
-  graceSeconds,
-});
+export const stopApiServer = ({ hostname, master, etcd }: SiteNode, watch: string): RestartedResource[] =>
+  master && etcd
+    ? [
+        {
+          kind: 'restarted',
+          containers: [{ namespace: 'kube-system', pod: `kube-apiserver-${hostname}`, container: 'kube-apiserver' }],
+          watch,
+          graceSeconds,
+        },
+      ]
+    : [];
 
 /** Lets another controller manager take over at once, after this master's was restarted. */
 export const releaseStaleLease = ({ hostname }: Pick<SiteNode, 'hostname'>, server: string): HealthCheckResource =>
@@ -73,16 +79,16 @@ export const releaseStaleLease = ({ hostname }: Pick<SiteNode, 'hostname'>, serv
 
 /** Whether the API server of a node uses any of these certificates. */
 export const affectsApiServer = (leaves: readonly Leaf[], node: SiteNode): boolean =>
-  nodeCertificates(leaves, node, 'etcd', 'apiserver', 'front-proxy').length > 0;
+  node.master && nodeCertificates(leaves, node, 'etcd', 'apiserver', 'front-proxy').length > 0;
 
-/** Health checks: the node's API server is ready and, if `leaves` affect it, serves the certificate that is on disk. */
+/** Health checks: the node's API server, if it has one, is ready and, if `leaves` affect it, serves the certificate that is on disk. */
 export const apiServerReady = (
   site: RestartSite,
   node: SiteNode,
   leaves: readonly Leaf[],
   seconds = 120,
 ): HealthCheckResource[] => [
-  healthCheck({ name: 'api-servers-ready', servers: [apiServerUrl(site, node)] }, seconds),
+  ...(node.master ? [healthCheck({ name: 'api-servers-ready', servers: [apiServerUrl(site, node)] }, seconds)] : []),
   ...(affectsApiServer(leaves, node) ? [healthCheck(apiServerCertificateServed(node.layout, apiServerUrl(site, node)), 60)] : []),
 ];
 

@@ -15,7 +15,8 @@ import { cordonCommand, cordonLabels, type Drain, uncordonCommand, workloadsAvai
 import { healthCheck, releaseStaleLease, type RestartSite } from './restart.ts';
 import type { StepDraft } from './step.ts';
 import { systemPodsReady } from './verify.ts';
-import { type ClusterHost, type ControlPlane, controlPlaneOf, holdsVip, roleRank } from './cluster-hosts.ts';
+import { type ClusterHost, type ControlPlane, controlPlaneOf, holdsVip, roleRank, type ClusterHosts } from './cluster-hosts.ts';
+import { hasSinglePoint, isControlPlane, type ControlPlaneRoles } from '../../spec/roles.ts';
 
 /** The options of a rolling update. */
 export interface RollingUpdate {
@@ -46,7 +47,7 @@ export interface NodeUpdate {
   readonly keepsPods?: boolean;
   /** A separate step after the drain, for work that may take longer than the VIP stays released. */
   readonly before?: Pick<StepDraft, 'kind' | 'resources'>;
-  /** Changes that interrupt a master's etcd member. They come first. */
+  /** Changes that interrupt the node's etcd member. They come first. */
   readonly etcdChanges?: readonly Resource[];
   readonly changes?: readonly Resource[];
   /** A separate step after the changes, for work that drops the connection, which restarts the step from its beginning. */
@@ -108,10 +109,10 @@ export const rollingUpdate = (
 const needsEviction = ({ keepsPods = false, etcdChanges = [], changes = [] }: NodeUpdate): boolean =>
   !keepsPods && etcdChanges.length + changes.length > 0;
 
-/** Splits nodes into batches. Each master and the first worker get a batch of their own. */
+/** Splits nodes into batches. Each master, each etcd host and the first worker get a batch of their own. */
 function splitIntoBatches<H extends ClusterHost>(nodes: readonly H[], size: number): H[][] {
-  const canary = nodes.find(({ master }) => !master);
-  const isAlone = (node: H): boolean => node.master || node === canary;
+  const canary = nodes.find((node) => !isControlPlane(node));
+  const isAlone = (node: H): boolean => isControlPlane(node) || node === canary;
   const batches: H[][] = [];
   for (const node of nodes) {
     const last = batches.at(-1);
@@ -220,24 +221,31 @@ export const uncordonAfterFailedDrain = <H extends ClusterHost>(steps: readonly 
     }),
   );
 
-/** Whether a master's API server and etcd member both answered. */
-export const isMasterServing = (observed: Observed, { name }: SiteNode): boolean =>
-  answeringMasters(observed).includes(name) && observed.hosts.some(({ host, etcd }) => host === name && isServing(etcd));
+/** Whether a node's API server and etcd member answered, as far as it has them. */
+export const isControlPlaneServing = (
+  observed: Observed,
+  { name, master, etcd: isMember }: ControlPlaneRoles & { readonly name: string },
+): boolean =>
+  (!master || answeringMasters(observed).includes(name)) &&
+  (!isMember || observed.hosts.some(({ host, etcd }) => host === name && isServing(etcd)));
 
-/** The masters among these nodes, in the order of their update. One that is down comes first, because the others wait for it. */
+/** The masters and etcd hosts among these nodes, in the order of their update. One that is down comes first, because the others wait for it. */
 export function inUpdateOrder(spec: ClusterSpec, observed: Observed, nodes: readonly SiteNode[]): SiteNode[] {
-  const masters = nodes.filter(({ master }) => master);
+  const hosts = nodes.filter(isControlPlane);
   const roles = {
     etcdLeader: observed.hosts.find(({ etcd }) => etcd?.leads)?.host,
-    vipHolder: masters.find((node) => holdsVip(spec, node))?.name,
+    vipHolder: hosts.find((node) => holdsVip(spec, node))?.name,
   };
-  const rank = (node: SiteNode): number => (isMasterServing(observed, node) ? 1 + roleRank(roles, node) : 0);
-  return masters.sort((a, b) => rank(a) - rank(b));
+  const rank = (node: SiteNode): number => (isControlPlaneServing(observed, node) ? 1 + roleRank(roles, node) : 0);
+  return hosts.sort((a, b) => rank(a) - rank(b));
 }
 
-/** Warns if etcd loses its quorum, and so the API is down, while one master is updated. */
-export const apiOutageWarnings = ({ masters: { length: masters } }: Pick<ControlPlane<ClusterHost>, 'masters'>): Problem[] =>
-  masters < 3 ? [problem('cluster.api-outage', { masters })] : [];
+/** Warns if the API is down while one host of the control plane is updated. */
+export const apiOutageWarnings = ({ nodes, masters }: Pick<ClusterHosts, 'nodes' | 'masters'>): Problem[] =>
+  // an adopted cluster's members may be on hosts that are no nodes
+  (nodes.some(({ etcd }) => etcd) ? hasSinglePoint(nodes) : masters.length < 2)
+    ? [problem('cluster.api-outage', { masters: masters.length })]
+    : [];
 
 /** A health check that waits until the system pods on one node are Ready; pods on other nodes are ignored. */
 export const nodePodsReady = ({ spec }: RestartSite, node: SiteNode): Resource =>

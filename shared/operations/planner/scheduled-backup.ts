@@ -10,6 +10,7 @@ import type { BackupSpec } from '../../spec/cluster-spec.ts';
 import { backupScript, backupService, backupTimer, scheduledBackups } from '../../templates/scheduled-backup.ts';
 import { etcdClientPki } from './etcd.ts';
 import type { StepDraft } from './step.ts';
+import { etcdNodes } from '../../spec/roles.ts';
 
 const { script, service, timer } = scheduledBackups;
 
@@ -27,12 +28,12 @@ export function backupTimerResources(backup: BackupSpec, etcdctl: readonly strin
   ];
 }
 
-/** Installs that timer on each master, if the spec enables backups. */
-export function scheduledBackup({ spec, masters, first: firstMaster }: Site): StepDraft[] {
+/** Installs that timer beside each member, if the spec enables backups. */
+export function scheduledBackup({ spec, nodes, first: firstMaster }: Site): StepDraft[] {
   const { backup } = spec;
   if (!backup) return [];
   const etcdctl = [layout.etcdctl, ...etcdctlAccess(etcdClientPki(spec, layout))];
-  return masters.map((node) => ({
+  return etcdNodes({ nodes }).map((node) => ({
     phase: 'add-ons',
     kind,
     node,

@@ -15,6 +15,8 @@ import { packages } from './packages.ts';
 import type { DuePart } from './parts/due.ts';
 import { isStaged, reconfigure, rolloutCheckSteps } from './reconfigure/reconfigure.ts';
 import type { StepDraft } from './step.ts';
+import { isControlPlane } from '../../spec/roles.ts';
+import { etcdBalancers } from './etcd-balancer.ts';
 
 /**
  * Removes the steps that are out of the plan's scope. On an existing cluster these remain: the steps of joining nodes, what follows
@@ -64,9 +66,13 @@ function stepsForExistingCluster(
   drafts: readonly StepDraft[],
   due: readonly DuePart[],
 ): StepDraft[] {
-  const { unreachable, masters } = site;
+  const { unreachable, nodes } = site;
   const { joining, startedMembers, settings, skippedSteps: skipped } = scope;
-  const hasChanged = { nodes: joining.size > 0, masters: masters.some(({ name }) => joining.has(name)), always: true };
+  const hasChanged = {
+    nodes: joining.size > 0,
+    masters: nodes.some((node) => isControlPlane(node) && joining.has(node.name)),
+    always: true,
+  };
   const kinds = new Set<StepKind>();
   const dueResources = resourcesByStep(due);
   // the final cleanup step (`handover`) removes what is no longer in the spec and the uploaded files, and stores the new spec
@@ -90,7 +96,7 @@ function stepsForExistingCluster(
     return resources || forMembers?.length ? [{ ...draft, resources: union(resources ?? [], forMembers ?? []) }] : [];
   });
   const healthChecks = drafts.filter(
-    ({ phase, kind }) => phase === 'verify' && (kind !== etcdHealth || !unreachable.some(({ master }) => master)),
+    ({ phase, kind }) => phase === 'verify' && (kind !== etcdHealth || !unreachable.some(({ etcd }) => etcd)),
   );
   const steps = serializeRestarts(awaitExistingNodes(selected, joining), joining);
   // add-ons and the handover wait for the nodes-ready check, so the reconfiguration cannot wait for them
@@ -148,13 +154,15 @@ function joinAfterStoredSettings(steps: readonly StepDraft[], changes: readonly 
  * nodes miss the new host names, and the SSH key exchange needs all nodes.
  */
 export function deferredForUnreachable(site: Site): StepId[] {
-  const { unreachable, nodes, masters, scope, nodeSshPublicKeys: nodeSshKeys } = site;
+  const { unreachable, nodes, scope, nodeSshPublicKeys: nodeSshKeys } = site;
   if (scope.kind !== 'reconcile' || scope.joining.size + scope.settings.size === 0 || unreachable.length === 0) return [];
   const handovers = unreachable.filter(({ master }) => master).map((node) => stepId(core.handover, node));
   if (scope.joining.size === 0) return handovers;
-  const newMasters = masters.some(({ name }) => scope.joining.has(name));
+  const newMasters = nodes.some((node) => isControlPlane(node) && scope.joining.has(node.name));
   const masterListSteps = newMasters
-    ? [...prepare(site), ...packages(site), ...endpoint(site)].filter(({ membership }) => membership?.dependsOn === 'masters')
+    ? [...prepare(site), ...packages(site), ...endpoint(site), ...etcdBalancers(site)].filter(
+        ({ membership }) => membership?.dependsOn === 'masters',
+      )
     : [];
   const kindsFor = ({ master }: NamedNode) => [
     ...new Set([

@@ -16,6 +16,7 @@ import type { StepDraft } from './step.ts';
 import { reconcileEndpointHosts, verifyEndpointHosts } from './endpoint-hosts.ts';
 import { barqueFiles } from '../../model/layout.ts';
 import { healthCheck } from './restart.ts';
+import { etcdNodes } from '../../spec/roles.ts';
 
 /**
  * The workloads that Barque installs in kube-system. The user's own may be broken for reasons that no run can fix. Undefined with
@@ -105,7 +106,7 @@ export function verify(site: Site): StepDraft[] {
     checkStep(healthChecks.systemPodsReady, systemPodsReady(site), ready),
     checkStep(
       healthChecks.etcdHealth,
-      { name: 'etcd-quorum', members: masters.length, pki: etcdClientPki(spec, firstMaster.layout) },
+      { name: 'etcd-quorum', members: etcdNodes(site).length, pki: etcdClientPki(spec, firstMaster.layout) },
       ready,
       60,
     ),

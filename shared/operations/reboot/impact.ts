@@ -1,5 +1,5 @@
 import { drain } from '../../plan/steps/node-lifecycle.ts';
-import { type DescribeImpact, everythingKept, lostByDrain, nameNodes, sentences, targetsOf } from '../impact.ts';
+import { type DescribeImpact, everythingKept, lostByDrain, nameNodes, sentences, targetsOf, lacksRedundancy } from '../impact.ts';
 import type { RebootOptions } from './request.ts';
 import { reboot } from './steps.ts';
 
@@ -8,7 +8,7 @@ export const rebootImpact: DescribeImpact<RebootOptions> = (request, plan) => {
   const nodes = targetsOf(plan, reboot);
   const { en, zh } = nameNodes(nodes);
   const drains = targetsOf(plan, drain).length > 0;
-  const stopsApi = plan.masters.length < 3 && nodes.some((name) => plan.masters.includes(name));
+  const stopsApi = lacksRedundancy(plan) && nodes.some((name) => [...plan.masters, ...plan.etcdHosts].includes(name));
   return {
     lost: sentences(drains && lostByDrain(request)),
     kept: everythingKept,

@@ -31,6 +31,7 @@ import {
   type PlannedSteps,
   roleRank,
 } from '../planner/cluster-hosts.ts';
+import { isControlPlane } from '../../spec/roles.ts';
 
 /** Holds a marker file for each finished action of a request, and survives the reboot. */
 const progressDirectory = `${barqueFiles.state}/reboot`;
@@ -100,7 +101,7 @@ export function planReboot<H extends ClusterHost>(
   const drainFindings = drain
     ? checkDrain(cluster.first, rebooting, resultOf, { ...request, now: cluster.at })
     : { refused: [], warnings: [] };
-  const rank = (node: H): number => Number(node.master) + roleRank(cluster, node);
+  const rank = (node: H): number => Number(isControlPlane(node)) + roleRank(cluster, node);
   const remaining = nodes.filter((node) => !rebooted.includes(node)).sort((a, b) => rank(a) - rank(b));
   const nodesInOrder = [...rebooted, ...unfinishedFirst(remaining, (node) => node, cordons)];
   const update = {
@@ -142,7 +143,7 @@ export function planReboot<H extends ClusterHost>(
     warnings: [
       ...drainFindings.warnings,
       ...(drain ? cordonedNodeWarnings(cordons) : []),
-      ...(rebooting.some(({ master }) => master) ? apiOutageWarnings(cluster) : []),
+      ...(rebooting.some(isControlPlane) ? apiOutageWarnings(cluster) : []),
     ],
     steps: [...nodeSteps, ...markerCleanup],
     cleanup: uncordonAfterFailedDrain(nodeSteps),
@@ -183,14 +184,11 @@ export function planRollingReboot(
   };
 }
 
-/** A master is rebooted only while all other masters are reachable. */
-function checkReachable(
-  { unreachable, masters }: Pick<ClusterHosts, 'unreachable' | 'masters'>,
-  request: RebootOptions,
-): Problem[] {
-  const rebootsMaster = masters.some(({ name }) => isSelected(request, name));
+/** A master or an etcd host is rebooted only while all others are reachable. */
+function checkReachable({ unreachable, nodes }: Pick<ClusterHosts, 'unreachable' | 'nodes'>, request: RebootOptions): Problem[] {
+  const rebootsControlPlane = nodes.some((node) => isControlPlane(node) && isSelected(request, node.name));
   return unreachable
-    .filter(({ name, master }) => isSelected(request, name) || (master && rebootsMaster))
+    .filter((node) => isSelected(request, node.name) || (isControlPlane(node) && rebootsControlPlane))
     .map(({ name: host }) => problem('node.unavailable', {}, { host }));
 }
 

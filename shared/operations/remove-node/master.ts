@@ -6,7 +6,7 @@ import { etcdClientPki } from '../planner/etcd.ts';
 import { apiServerUrl, healthCheck } from '../planner/restart.ts';
 import type { StepDraft } from '../planner/step.ts';
 import { problem, type Problem } from '../../problems/problem.ts';
-import type { Site, SiteNode } from '../../cluster/site.ts';
+import { type Site, type SiteNode, firstMember } from '../../cluster/site.ts';
 import type { NamedNode } from '../../spec/resolve.ts';
 import * as lifecycle from '../../plan/steps/node-lifecycle.ts';
 import { stepId } from '../../plan/step-draft.ts';
@@ -15,6 +15,7 @@ import type { ObservedCluster } from '../operation.ts';
 import type { RemoveNodeRequest } from './request.ts';
 import { layout } from '../../model/layout.ts';
 import { removalPhase } from '../../plan/phases.ts';
+import { hasEtcdRole } from '../../spec/roles.ts';
 
 // The problem codes begin with `leave`, the stored name of the operation that removes nodes.
 
@@ -24,8 +25,8 @@ export function checkQuorumAfterRemoval({ record, observed }: ObservedCluster, {
   const members = observed.hosts.find(({ etcd }) => isServing(etcd) && etcd?.members)?.etcd?.members;
   // a restore leaves lost masters out of etcd, and a master that has not joined yet does not vote
   const masters = record.nodes.filter(
-    ({ master, joined, name, hostname, nodeAddress }) =>
-      master &&
+    ({ etcd, joined, name, hostname, nodeAddress }) =>
+      etcd &&
       (members?.some((one) => !one.learner && (one.name === hostname || one.peerAddresses.includes(nodeAddress))) ??
         (joined || findEtcdView(name) !== undefined)),
   );
@@ -33,6 +34,17 @@ export function checkQuorumAfterRemoval({ record, observed }: ObservedCluster, {
   const healthy = remaining.filter(({ name }) => isServing(findEtcdView(name))).length;
   // `left` is the number of healthy members that would remain
   return healthy > remaining.length / 2 ? [] : [problem('leave.quorum', { masters: masters.length, left: healthy })];
+}
+
+/** etcd's quorum protects neither the last master without a member, nor the members that masters without one connect to. */
+export function checkRolesRemain({ record: { nodes: all, spec } }: ObservedCluster, { nodes }: RemoveNodeRequest): Problem[] {
+  const remains = ({ name }: { readonly name: string }): boolean => !nodes.includes(name);
+  if (!hasEtcdRole(spec)) return [];
+  if (!all.some((node) => node.master && remains(node))) return [problem('leave.last-of-role', { role: 'master' })];
+  const needsHosts = all.some((node) => node.master && !node.etcd && remains(node));
+  return needsHosts && !hasEtcdRole({ nodes: spec.nodes.filter(remains) })
+    ? [problem('leave.last-of-role', { role: 'etcd' })]
+    : [];
 }
 
 /** Checks that the master that takes over as the nodes' NTP server has chronyd. */
@@ -48,7 +60,7 @@ export function loadBalancerWarnings({ spec }: ObservedCluster, { name, nodeAddr
 }
 
 /**
- * Plans the steps before a master's host is cleaned: it releases the VIP and the etcd leadership, and its etcd member is removed.
+ * Plans the steps before a master or an etcd host is cleaned: it releases the VIP and the etcd leadership, and its member is removed.
  * @param host undefined if the host is permanently lost
  */
 export function removeMasterSteps(
@@ -62,9 +74,11 @@ export function removeMasterSteps(
   const step = { phase: removalPhase, target } as const;
   const { vipRelease } = resolveEndpoint(site.spec.endpoint);
   // an interrupted run may have cleaned the host already; it then has no etcd member that could be the leader
-  const hasEtcdMember = cluster.observed.hosts.some(({ host: name, etcd }) => name === target.name && etcd !== undefined);
+  const view = cluster.observed.hosts.find(({ host: name }) => name === target.name);
+  const isRunning = target.etcd ? view?.etcd !== undefined : view?.api?.kind === 'answers';
+  const serving = site.nodes.filter(({ name }) => cluster.observed.hosts.some((one) => one.host === name && isServing(one.etcd)));
   const releaseSteps: StepDraft[] =
-    host === undefined || !hasEtcdMember
+    host === undefined || !isRunning
       ? []
       : [
           {
@@ -73,19 +87,22 @@ export function removeMasterSteps(
             node: host,
             needs,
             resources: [
-              healthCheck({ name: 'api-servers-ready', servers: site.masters.map((one) => apiServerUrl(site, one)) }, 120),
-              ...(vipRelease ? [healthCheck(vipRelease.healthCheck, 60)] : []),
+              ...(target.master
+                ? [healthCheck({ name: 'api-servers-ready', servers: site.masters.map((one) => apiServerUrl(site, one)) }, 120)]
+                : []),
+              ...(target.master && vipRelease ? [healthCheck(vipRelease.healthCheck, 60)] : []),
               // transfers the etcd leadership if this member has it
-              healthCheck({ name: 'etcd-follower', pki }, 60),
+              ...(target.etcd ? [healthCheck({ name: 'etcd-follower', pki }, 60)] : []),
             ],
           },
         ];
+  if (!target.etcd) return releaseSteps;
   return [
     ...releaseSteps,
     {
       ...step,
       kind: lifecycle.removeEtcdMember,
-      node: site.first,
+      node: firstMember({ first: site.first, nodes: serving }),
       risk: 'irreversible' as const,
       needs: releaseSteps.length > 0 ? [stepId(lifecycle.releaseVip, target)] : needs,
       resources: [{ kind: 'etcd-member', member: memberName(target), wanted: 'absent', pki, timeoutSeconds: 120 }],

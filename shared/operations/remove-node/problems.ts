@@ -218,6 +218,21 @@ export const removeNodeProblems = {
     }),
   }),
   // `left` is the number of healthy masters that would remain
+  'leave.last-of-role': kind<{ role: 'master' | 'etcd' }>({
+    retry: false,
+    en: (p) => ({
+      what: 'The cluster would lose its control plane',
+      found: `no node with the role ${p.role} would remain`,
+      expected: 'at least one',
+      remedies: [`Add a node with the role ${p.role} first`],
+    }),
+    zh: (p) => ({
+      what: '集群将失去控制平面',
+      found: `将不再有具有 ${p.role} 角色的节点`,
+      expected: '至少保留一台',
+      remedies: [`请先添加具有 ${p.role} 角色的节点`],
+    }),
+  }),
   'leave.quorum': kind<{ masters: number; left: number }>({
     retry: false,
     en: (p) => ({
@@ -308,6 +323,7 @@ export const removeNodeSamples: SamplesOf<typeof removeNodeProblems> = {
   'leave.still-ready': [{}],
   'leave.comes-back': [{}],
   'leave.successor-unfit': [{ nodes: ['m2'] }],
+  'leave.last-of-role': [{ role: 'master' }],
   'leave.quorum': [{ masters: 3, left: 1 }],
   'leave.balanced': [{ balancer: '10.0.0.5', address: '10.0.0.13' }],
   'leave.not-ready': [{}],

@@ -22,12 +22,20 @@ import {
 import { deleteNodeCommand, deleteNodePodsCommand } from '../delete-node.ts';
 import type { ObservedCluster, Planner } from '../operation.ts';
 import type { RemoveNodeRequest } from './request.ts';
-import { checkQuorumAfterRemoval, removeMasterSteps, loadBalancerWarnings, checkNextTimeSource } from './master.ts';
+import {
+  checkQuorumAfterRemoval,
+  removeMasterSteps,
+  loadBalancerWarnings,
+  checkNextTimeSource,
+  checkRolesRemain,
+} from './master.ts';
 import { removalPhase } from '../../plan/phases.ts';
 import { runAfter } from '../planner/run-after.ts';
 import { rescueSnapshots, snapshotQueries, type SnapshotRescue } from '../scheduled-snapshots.ts';
 import { findStrandedVolumes, strandedVolumeProblems } from './volumes.ts';
 import { hostsOf } from '../planner/cluster-hosts.ts';
+import { isControlPlane } from '../../spec/roles.ts';
+import { isControlPlaneServing } from '../planner/rolling-update.ts';
 
 /** The timeout for draining one node, in seconds. */
 const drainSeconds = 300;
@@ -40,7 +48,7 @@ export const removeNodes: Planner<RemoveNodeRequest> = {
   // a node whose join was interrupted may already have an etcd member and a running kubelet
   targetNodes: ({ nodes }) => nodes,
   // etcd's quorum may depend on a half-joined master, and the apply that finishes its join waits for the lost host
-  includesJoiningNodes: (request, { master }) => master && areHostsLost(request),
+  includesJoiningNodes: (request, node) => isControlPlane(node) && areHostsLost(request),
   allowsUnreachableTargets: true,
   needsEndpointHosts: true,
   queries: (cluster, request) => [
@@ -51,9 +59,10 @@ export const removeNodes: Planner<RemoveNodeRequest> = {
   plan: (cluster, request, getQueryResult) => {
     const nodes = selectNodes(cluster, request);
     const masters = nodes.filter(({ master }) => master);
+    const changesControlPlane = nodes.some(isControlPlane);
     const remaining = remainingSite(
       excludeWipedHosts(cluster),
-      ({ name }) => !request.nodes.includes(name) && isInService(cluster, name),
+      (node) => !request.nodes.includes(node.name) && isInService(cluster, node),
     );
     const { first: firstMaster, removedHostAddresses: previouslyLostAddresses } = cluster;
     const lostAddresses = areHostsLost(request)
@@ -68,13 +77,14 @@ export const removeNodes: Planner<RemoveNodeRequest> = {
     };
     const drainFindings = checkDrain(firstMaster, nodes, getQueryResult, options);
     const unready = findUnreadyPods(cluster, getQueryResult, false);
-    const deferred = site ? listStepsNeedingBundle(site, masters.length > 0) : [];
+    const deferred = site ? listStepsNeedingBundle(site, changesControlPlane) : [];
     const acceptsLoss = areHostsLost(request) || request.loseVolumes === true;
     const stranded = strandedVolumeProblems(findStrandedVolumes(cluster, nodes, getQueryResult), acceptsLoss);
     const rescue = rescueSnapshots(cluster, hostsToClean(cluster, request), getQueryResult, request);
     const blockers = [
       ...checkRemovable(cluster, request),
-      ...(masters.length > 0 ? checkQuorumAfterRemoval(cluster, request) : []),
+      ...(nodes.some(({ etcd }) => etcd) ? checkQuorumAfterRemoval(cluster, request) : []),
+      ...checkRolesRemain(cluster, request),
       ...drainFindings.refused,
       ...(acceptsLoss ? [] : stranded),
       // not checked for a lost master, which must go anyway: the nodes' clocks are unsynchronised until the time source is changed
@@ -99,7 +109,7 @@ export const removeNodes: Planner<RemoveNodeRequest> = {
         const updated = { ...recordWithoutNodes(record, request.nodes), ...(lostAddresses && { gone: [...lostAddresses] }) };
         const { left: pendingSteps = [] } = updated;
         if (!site) return updated;
-        const missed = listStepsMissedByUnreachableNodes(site, masters.length > 0);
+        const missed = listStepsMissedByUnreachableNodes(site, changesControlPlane);
         return { ...updated, left: [...new Set([...pendingSteps, ...missed, ...stepIds(deferred)])] };
       },
     };
@@ -110,10 +120,9 @@ export const removeNodes: Planner<RemoveNodeRequest> = {
 const areHostsLost = ({ gone: hostLoss = false }: RemoveNodeRequest): boolean => hostLoss !== false;
 const isReplacement = ({ gone: hostLoss }: RemoveNodeRequest): boolean => hostLoss === 'replaced';
 
-/** Whether a node has joined, or is a half-joined master whose etcd member and API server work. */
-const isInService = ({ record, observed }: ObservedCluster, name: string): boolean =>
-  identityOf(record, name)?.joined !== false ||
-  observed.hosts.some(({ host, etcd, api }) => host === name && isServing(etcd) && api?.kind === 'answers');
+/** Whether a node has joined, or is a half-joined one whose part of the control plane works. */
+const isInService = ({ record, observed }: ObservedCluster, node: NamedNode): boolean =>
+  identityOf(record, node.name)?.joined !== false || (isControlPlane(node) && isControlPlaneServing(observed, node));
 
 function removesLastWorker({ nodes, unreachable }: ObservedCluster, request: RemoveNodeRequest): boolean {
   const workers = [...nodes, ...unreachable].filter(({ worker }) => worker);
@@ -172,9 +181,11 @@ function buildSteps(cluster: ObservedCluster, site: Site, request: RemoveNodeReq
     const host = hostsToClean(cluster, request).find(({ name }) => name === target.name);
     const drain = drains[index] ?? [];
     const drainIds = stepIds(drain.slice(-1));
-    // masters are removed one at a time, because each removal changes the etcd quorum
-    const master = target.master ? removeMasterSteps(cluster, site, target, host, [...drainIds, ...previousMasterIds]) : [];
-    const prerequisites = target.master ? [stepId(lifecycle.removeEtcdMember, target)] : drainIds;
+    // masters and etcd hosts are removed one at a time, because each removal changes the etcd quorum
+    const isInTurn = isControlPlane(target);
+    const turn = [...drainIds, ...(isInTurn ? previousMasterIds : [])];
+    const master = isInTurn ? removeMasterSteps(cluster, site, target, host, turn) : [];
+    const prerequisites = master.length > 0 ? stepIds(master.slice(-1)) : turn;
     const hostCleanup = host === undefined ? [] : cleanHostSteps(cluster, host, rescue, prerequisites);
     // only after its kubelet has stopped, because a running kubelet would register the Node again
     const nodeDeletion = deleteNodeStep(
@@ -182,10 +193,10 @@ function buildSteps(cluster: ObservedCluster, site: Site, request: RemoveNodeReq
       target,
       hostCleanup.length === 0 ? prerequisites : [stepId(lifecycle.clean, target)],
     );
-    if (target.master) previousMasterIds = [stepId(lifecycle.removeNode, target)];
+    if (isInTurn) previousMasterIds = [stepId(lifecycle.removeNode, target)];
     return [...drain, ...master, ...hostCleanup, nodeDeletion];
   });
-  const removesMasters = nodes.some(({ master }) => master);
+  const removesMasters = nodes.some(isControlPlane);
   return [
     ...runAfter(rescue.steps, steps),
     ...updateRemainingNodes(

@@ -27,7 +27,7 @@ export function allAtOnceStep(site: RestartSite, node: SiteNode, leaves: readonl
   const { spec } = site;
   const groups = ['etcd', 'apiserver', 'front-proxy', 'kubeconfigs'] as const;
   const isStacked = spec.etcd.topology === 'stacked';
-  const hasEtcd = nodeCertificates(leaves, node, 'etcd').length > 0;
+  const hasEtcd = node.etcd && nodeCertificates(leaves, node, 'etcd').length > 0;
   const etcdReady = [etcdQuorum(site, node, 300), etcdCertificateCheck(site, node)];
   const pods = [...(hasEtcd && isStacked ? [etcdPod(node)] : []), ...controlPlanePods(site, node, leaves)];
   return {
@@ -43,7 +43,7 @@ export function allAtOnceStep(site: RestartSite, node: SiteNode, leaves: readonl
       ...registryResources(site, node, leaves),
       ...(hasEtcd && isStacked ? etcdReady : []),
       ...apiServerReady(site, node, leaves, maxBackOffSeconds + 120),
-      ...(resolveEndpoint(spec.endpoint).vipRelease?.undo ?? []),
+      ...((node.master && resolveEndpoint(spec.endpoint).vipRelease?.undo) || []),
     ],
   };
 }

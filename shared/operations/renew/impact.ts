@@ -4,7 +4,10 @@ import { controlPlaneRestarts, everythingKept, type Impact, type PlanFacts, pods
  * What a certificate renewal keeps and interrupts. It needs no plan, because the dialog shows it before any host is contacted.
  * @param updatedMasters the number of masters that get certificates
  */
-export const renewalImpact = (cluster: Pick<PlanFacts, 'masters' | 'isAllAtOnce'>, updatedMasters: number): Impact => ({
+export const renewalImpact = (
+  cluster: Pick<PlanFacts, 'masters' | 'etcdHosts' | 'isAllAtOnce'>,
+  updatedMasters: number,
+): Impact => ({
   kept: sentences(everythingKept, {
     en: 'The CAs do not change, so existing kubeconfigs work until they expire.',
     zh: 'CA 保持不变，现有的 kubeconfig 在到期前仍然有效。',

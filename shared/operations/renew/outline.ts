@@ -1,7 +1,7 @@
 import type { Leaf, LeafCluster, LeafGroup } from '../../cluster/certificates/leaves.ts';
 import { type Renewal, renewedLeaves } from './renew.ts';
-import type { HostLayout } from '../../model/host-layout.ts';
 import { barqueFiles } from '../../model/layout.ts';
+import type { NamedNode } from '../../spec/resolve.ts';
 
 /** A group of hosts on which a renewal makes the same changes. */
 export interface RenewalHostGroup {
@@ -14,13 +14,16 @@ export interface RenewalHostGroup {
 }
 
 /** The services that use the certificates of each group, and restart with them. */
-const consumers: Readonly<Record<LeafGroup, (spec: LeafCluster['spec'], layout: HostLayout) => readonly string[]>> = {
-  etcd: ({ etcd }, layout) => [...(etcd.topology === 'external' ? [layout.etcdUnit] : []), 'kube-apiserver'],
+const consumers: Readonly<Record<LeafGroup, (spec: LeafCluster['spec'], node: NamedNode) => readonly string[]>> = {
+  etcd: ({ etcd }, node) => [
+    ...(node.etcd && etcd.topology === 'external' ? [node.layout.etcdUnit] : []),
+    ...(node.master ? ['kube-apiserver'] : []),
+  ],
   apiserver: () => ['kube-apiserver'],
   'front-proxy': () => ['kube-apiserver'],
   kubeconfigs: () => ['kube-controller-manager', 'kube-scheduler'],
   registry: () => [barqueFiles.registryUnit],
-  kubelet: (_, layout) => [layout.kubeletUnit],
+  kubelet: (_, { layout }) => [layout.kubeletUnit],
 };
 const groupOrder = ['etcd', 'apiserver', 'front-proxy', 'kubeconfigs', 'registry', 'kubelet'] as const;
 
@@ -35,7 +38,7 @@ export function renewalOutline(cluster: LeafCluster, renewal: Renewal): RenewalH
     const hostLeaves = leaves.filter(({ on: location }) => location?.host === host);
     if (hostLeaves.length === 0) continue;
     const node = cluster.nodes.find(({ name }) => name === host);
-    const restarts = node === undefined ? [] : listRestarts(cluster, node.layout, hostLeaves);
+    const restarts = node === undefined ? [] : listRestarts(cluster, node, hostLeaves);
     const key = `${hostLeaves.length} ${restarts.join()}${host === undefined ? ' own' : ''}`;
     const earlierHosts = groups.get(key)?.hosts ?? [];
     groups.set(key, { hosts: host === undefined ? [] : [...earlierHosts, host], certificates: hostLeaves.length, restarts });
@@ -43,7 +46,7 @@ export function renewalOutline(cluster: LeafCluster, renewal: Renewal): RenewalH
   return [...groups.values()];
 }
 
-function listRestarts({ spec }: LeafCluster, layout: HostLayout, leaves: readonly Leaf[]): string[] {
+function listRestarts({ spec }: LeafCluster, node: NamedNode, leaves: readonly Leaf[]): string[] {
   const groups = groupOrder.filter((group) => leaves.some((leaf) => leaf.group === group));
-  return [...new Set(groups.flatMap((group) => consumers[group](spec, layout)))];
+  return [...new Set(groups.flatMap((group) => consumers[group](spec, node)))];
 }

@@ -42,11 +42,17 @@ export function renewedLeaves({ spec, nodes }: LeafCluster, renewal: Renewal): L
  * components that use them, passes its health checks, and returns to service. The kubelets follow. That is the strategy
  * `in-turns`; with `together`, all masters are updated at once (both are stored names). Pure: an interrupted renewal is resumed
  * by planning again and diffing against the hosts.
+ * @param inOrder the masters and etcd hosts, in the order of their update
  */
-export function planRenewal(site: RestartSite, renewal: Renewal, strategy: RenewalStrategy = 'in-turns'): Plan {
-  const { spec, nodes, masters, first: firstMaster } = site;
+export function planRenewal(
+  site: RestartSite,
+  renewal: Renewal,
+  strategy: RenewalStrategy = 'in-turns',
+  inOrder: readonly SiteNode[] = site.nodes,
+): Plan {
+  const { spec, nodes, first: firstMaster } = site;
   const leaves = renewedLeaves(site, renewal);
-  const affectedMasters = masters.filter(
+  const affectedMasters = inOrder.filter(
     (node) => renewal.nodes.includes(node.name) && controlPlaneLeaves(leaves, node).length > 0,
   );
   const controlPlane =

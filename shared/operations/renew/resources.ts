@@ -71,7 +71,12 @@ export function masterChanges(site: RestartSite, node: SiteNode, leaves: readonl
   ];
   if (nodeCertificates(leaves, node, 'etcd').length === 0) return { changes: [...files, ...restarts] };
   if (spec.etcd.topology === 'stacked') return { changes: [...files, etcdCertificateCheck(site, node), ...restarts] };
-  return withEtcdRestart(site, node, [...files, stopApiServer(node, etcdServerFiles(spec, node.layout).certificate)], restarts);
+  return withEtcdRestart(
+    site,
+    node,
+    [...files, ...stopApiServer(node, etcdServerFiles(spec, node.layout).certificate)],
+    restarts,
+  );
 }
 
 /** A master whose registry was skipped gets only the files, so that an apply later starts it with a valid certificate. */

@@ -80,7 +80,7 @@ export function planMemberRebuild(
   const path = etcdSettingsPath(spec, layout);
   // the control plane's caches hold objects of the diverged cluster
   const controlPlaneRestart =
-    damage === 'diverged'
+    damage === 'diverged' && node.master
       ? [
           staticPods(
             node,

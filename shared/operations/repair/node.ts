@@ -15,6 +15,8 @@ import { kubeletHealthProbe } from '../planner/kubelet.ts';
 import { replaceTimeoutSeconds } from '../planner/reconfigure/kubeadm-manifests.ts';
 import { staticPods } from '../planner/restart.ts';
 import { type FileSource, workDirectory } from './sources.ts';
+import { isControlPlane } from '../../spec/roles.ts';
+import { etcdBalancer } from '../../components/etcd-balancer/balancer.ts';
 
 /** The context that all steps of a repair share. `site` is the cluster: its spec, host facts and bundle. */
 export interface RepairContext {
@@ -42,10 +44,12 @@ function componentRestartedBy(fix: Fix): string | undefined {
 /** Returns what a fix briefly disrupts. Restoring a missing file or starting a stopped service disrupts nothing. */
 export function findDisruption({ spec, node, components }: RepairTarget, fix: Fix): 'etcd' | 'api' | undefined {
   const consumer = componentRestartedBy(fix);
-  if (consumer === undefined || !node.master) return undefined;
+  if (consumer === undefined || !isControlPlane(node)) return undefined;
   if (consumer === etcdUnitOrPod(spec, layout)) return components.get('etcd') === 'no' ? undefined : 'etcd';
   const servesApi =
-    consumer === 'kube-apiserver' || resolveEndpoint(spec.endpoint).pods?.some(({ name }) => name === consumer) === true;
+    consumer === 'kube-apiserver' ||
+    consumer === etcdBalancer.name ||
+    resolveEndpoint(spec.endpoint).pods?.some(({ name }) => name === consumer) === true;
   return servesApi && components.get(consumer) !== 'no' ? 'api' : undefined;
 }
 
@@ -80,10 +84,10 @@ function startService({ spec }: Site, unit: string): ServiceResource {
 /**
  * Restarts a master's API server as soon as etcd is back. Otherwise it may back off for five minutes, or take two to reconnect.
  */
-export const reconnectApiServer = (context: RepairContext, node: SiteNode): Resource[] => [
-  ...restartUnitOnce(context, layout.kubeletUnit, 'member'),
-  ...restartApiServer(context, node, 'member-api'),
-];
+export const reconnectApiServer = (context: RepairContext, node: SiteNode): Resource[] =>
+  node.master
+    ? [...restartUnitOnce(context, layout.kubeletUnit, 'member'), ...restartApiServer(context, node, 'member-api')]
+    : [];
 
 /** Builds the resources for these fixes on a node: host settings first, then files, then the services and pods that read them. */
 export function planNodeFixes(

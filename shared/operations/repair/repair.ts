@@ -31,6 +31,7 @@ import { createFileSource, workDirectory } from './sources.ts';
 import * as kinds from './steps.ts';
 import { clusterHealthy } from '../../plan/steps/health-checks.ts';
 import { layout } from '../../model/layout.ts';
+import { isControlPlane } from '../../spec/roles.ts';
 
 export interface RepairOptions extends Pick<RepairRequest, 'nodes' | 'discardEdits'> {
   /** When the repair was planned, in the format of a backup's name. */
@@ -111,7 +112,7 @@ export function planRepair(fullSite: Site, health: Examination & Assessment, opt
     if (what.length > 0)
       warnings.push(problem('repair.needs-bundle', hasUniformVersion ? params : { ...params, during: 'upgrade' }, { host }));
   };
-  const hasAllMasters = !site.unreachable.some(({ master }) => master);
+  const hasAllMasters = !site.unreachable.some(isControlPlane);
 
   const repairs = targets.flatMap((target): NodeRepair[] => {
     const { name: host } = target.node;
@@ -137,9 +138,9 @@ export function planRepair(fullSite: Site, health: Examination & Assessment, opt
     (byHost.get(host) ?? []).some(
       ({ problem: { code, params } }) => code === 'health.etcd-member-damaged' && params['how'] !== 'learner',
     );
-  const restoreSteps = [true, false].flatMap((master) =>
+  const restoreSteps = [true, false].flatMap((isFirst) =>
     repairs
-      .filter(({ target }) => target.node.master === master)
+      .filter(({ target }) => isControlPlane(target.node) === isFirst)
       .flatMap((one) => restoreStep(context, one, isDamaged(one.target.node.name), imageSteps)),
   );
 
@@ -316,5 +317,5 @@ export const healthGate = (
 /** Whether a move is unfinished, and no restore was started after it. A move records its request time as `renewedAt`. */
 function isStoppedByMove(record: ClusterRecord): boolean {
   const { restore, renewedAt = 0 } = record;
-  return listUnmovedNodes(record).some(({ master }) => master) && (!restore || parseBackupTime(restore.requestedAt) < renewedAt);
+  return listUnmovedNodes(record).some(isControlPlane) && (!restore || parseBackupTime(restore.requestedAt) < renewedAt);
 }

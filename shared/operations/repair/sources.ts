@@ -18,7 +18,7 @@ import { controlPlaneDocuments, kubeletDocument, buildKubeletPatch, minor, nodeR
 import { kubeletKubeconfig } from '../../templates/kubelet.ts';
 import { startupProbePatches } from '../../templates/startup-probes.ts';
 import { renewalTimers } from '../planner/auto-renewal.ts';
-import { certificates, etcdMemberPki } from '../planner/certificates.ts';
+import { certificates, etcdPki } from '../planner/certificates.ts';
 import { addOnSteps, endpoint } from '../planner/components.ts';
 import { etcd } from '../planner/etcd.ts';
 import { hardeningFiles } from '../planner/hardening.ts';
@@ -90,7 +90,7 @@ function deployedFiles(site: Site, hasBundle: boolean): Map<string, Resource> {
     ...planners.flatMap((planner) => planner(site)),
     ...nodes.map((node) => ({
       node,
-      resources: [...kubeletFiles(spec, node), ...(node.master ? [...masterFiles, ...etcdMemberPki(site, node)] : [])],
+      resources: [...kubeletFiles(spec, node), ...(node.master ? [...masterFiles, ...etcdPki(site, node)] : [])],
     })),
   ];
   return new Map(

@@ -25,16 +25,16 @@ export function fromBackup(
   resultOf: QueryResultLookup,
 ): RestoreOrigin | { readonly refused: readonly Problem[] } {
   const { nodes, record } = cluster;
-  const { requestedAt, masters, pending } = participants;
+  const { requestedAt, members, pending } = participants;
   const hasStarted = record.restore?.requestedAt === requestedAt;
-  const isResumed = pending.length < masters.length;
+  const isResumed = pending.length < members.length;
   const versions = checkBackupVersions(cluster, backup, resultOf);
   // a restore that has started must be able to finish
-  const refused = [...(hasStarted ? [] : versions.refused), ...findBlockers(cluster, backup, masters, pending)];
+  const refused = [...(hasStarted ? [] : versions.refused), ...findBlockers(cluster, backup, members, pending)];
   if (refused.length > 0) return { refused };
   const revision = chooseRevision(cluster, backup, requestedAt, isResumed);
   const revisionBump = revision - BigInt(backup.etcd.revision);
-  const hasOtherCas = haveCasChanged(masters, backup, resultOf);
+  const hasOtherCas = haveCasChanged(cluster.masters, backup, resultOf);
   const isFormerCluster = isFromPreviousCluster(backup.kubeSystem, record);
   const joined = new Set(nodes.filter(({ name }) => hasJoinedSince(cluster, backup, name)));
   const data: RestoredData = {
@@ -147,14 +147,14 @@ const headroomBytes = 256 * 1024 * 1024;
 function findBlockers(
   observedCluster: ObservedCluster,
   backup: Backup,
-  masters: readonly SiteNode[],
+  members: readonly SiteNode[],
   pending: readonly SiteNode[],
 ): Problem[] {
   const { cluster, record } = observedCluster;
   if (backup.cluster !== cluster) return [problem('restore.other-cluster', { found: backup.cluster, expected: cluster })];
   const immutableChanges = findImmutableChanges(backup, record);
   if (immutableChanges.length > 0) return [problem('restore.other-settings', { paths: immutableChanges })];
-  if (masters.length === 0) return [problem('restore.no-master', {})];
+  if (members.length === 0) return [problem('restore.no-master', {})];
   const unreadable = checkSecretsReadable(observedCluster, backup);
   if (unreadable.length > 0) return unreadable;
   return pending.flatMap((node) => checkDiskSpace(node, backup));
@@ -174,11 +174,11 @@ function checkDiskSpace({ name, storage, facts: { mounts } }: SiteNode, { snapsh
 /** Warns about what is lost. */
 function describeConsequences(
   backup: Backup,
-  { masters, requestedAt }: Participants,
+  { members, requestedAt }: Participants,
   { joined, removedNodes }: RestoredData,
 ): Problem {
   const backupTime = new Date(timeOfBackup(backup)).toISOString();
-  const previousDataPaths = [...new Set(masters.map((node) => previousDataPath(node, requestedAt)))];
+  const previousDataPaths = [...new Set(members.map((node) => previousDataPath(node, requestedAt)))];
   const joinedNames = [...joined].map(({ name }) => name);
   return problem('restore.goes-back', {
     made: backupTime,

@@ -14,6 +14,7 @@ import {
   listSurvivors,
   survivorRevisionBump,
 } from './survivors.ts';
+import { etcdNodes } from '../../spec/roles.ts';
 
 /** Whether a master can run a copy of its member in a private network. */
 export const isolationQuery = ({ name }: SiteNode): HostQuery => ({ host: name, argv: [...isolated, 'true'] });
@@ -27,7 +28,7 @@ export function isSurvivorRestoreOpen({ record }: ObservedCluster): boolean | un
 /** Plans where the data comes from if no backup is named: the whole log of the newest master that is left. */
 export function fromSurvivors(
   cluster: ObservedCluster,
-  { requestedAt, masters, pending, excluded, hasReplacedData }: Participants,
+  { requestedAt, members, pending, excluded, hasReplacedData }: Participants,
   resultOf: QueryResultLookup,
 ): RestoreOrigin | { readonly refused: readonly Problem[] } {
   const { spec, record, backups } = cluster;
@@ -38,13 +39,13 @@ export function fromSurvivors(
   if (isOpen === false && hasReplacedData) return { refused: [problem('restore.backup-begun', {})] };
   const serving = listMastersWithQuorum(cluster);
   if (serving.length > 0 && !isResumed) return { refused: [problem('restore.has-quorum', { hosts: serving, latest })] };
-  if (masters.length === 0) return { refused: [problem('restore.no-master', {})] };
+  if (members.length === 0) return { refused: [problem('restore.no-master', {})] };
 
   const survivors = listSurvivors(cluster, resultOf);
-  const names = masters.map(({ name }) => name);
+  const names = members.map(({ name }) => name);
   const revision = findNewestRevision(survivors);
   const size = Math.max(0, ...survivors.map((one) => one.size));
-  const recorded = record.nodes.filter(({ master }) => master);
+  const recorded = etcdNodes(record);
   const hasSnapshots = hasReplacedData && record.restore?.requestedAt === requestedAt;
   const refused = hasSnapshots
     ? []
@@ -52,7 +53,7 @@ export function fromSurvivors(
       ? [problem('restore.no-survivor', { masters: names, latest })]
       : [
           ...(revision === undefined ? [] : checkNoNewerBackup(revision, { seen: record.seen, backups })),
-          ...masters.flatMap((node) => [
+          ...members.flatMap((node) => [
             ...(resultOf(isolationQuery(node)).status === 0 ? [] : [problem('restore.no-namespace', {}, { host: node.name })]),
             ...checkRecoverySpace(node, recorded.length, size),
           ]),
@@ -70,7 +71,7 @@ export function fromSurvivors(
         spec.etcd.topology === 'stacked'
           ? findEtcdContainer(findMemberSettings(spec, node, resultOf)?.text ?? '')?.image
           : undefined,
-      isChosen: pending.length < masters.length,
+      isChosen: pending.length < members.length,
       own: node.nodeAddress,
       peers: recorded.filter(({ name }) => name !== node.name).map(({ nodeAddress }) => nodeAddress),
     });
@@ -79,7 +80,7 @@ export function fromSurvivors(
     hosts: survivors.map(({ node }) => node.name),
     lost: excluded,
     behind: String(revision !== undefined && revision < seen ? seen - revision : 0n),
-    kept: [...new Set(masters.map((node) => previousDataPath(node, requestedAt)))],
+    kept: [...new Set(members.map((node) => previousDataPath(node, requestedAt)))],
   });
   return {
     data: {

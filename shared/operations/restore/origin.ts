@@ -4,15 +4,15 @@ import type { SiteNode } from '../../cluster/site.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
 import type { Problem } from '../../problems/problem.ts';
 
-/** The masters of a restore, and how far it has come. */
+/** The members of a restore, and how far it has come. */
 export interface Participants {
   /** When the restore was requested, in the format of a backup's name. */
   readonly requestedAt: string;
-  /** The masters that are restored. */
-  readonly masters: readonly SiteNode[];
+  /** The nodes whose members are restored. */
+  readonly members: readonly SiteNode[];
   /** Those that do not have the new data yet. */
   readonly pending: readonly SiteNode[];
-  /** The names of the recorded masters that are left out. */
+  /** The names of the recorded members that are left out. */
   readonly excluded: readonly string[];
   /** Whether the latest restore that was started has set a master's data aside. */
   readonly hasReplacedData: boolean;

@@ -26,14 +26,17 @@ import {
   versionsQuery,
 } from './guards.ts';
 import type { NodeIdentity } from '../../model/identity.ts';
+import { etcdNodes } from '../../spec/roles.ts';
 
 export interface PlannedRestore extends PlannedOperation, Pick<Participants, 'requestedAt' | 'excluded'> {}
 
 const etcdutlQuery = ({ layout }: SiteNode): string[] => ['test', '-f', layout.etcdutl];
 
-/** For each master: whether the latest restore that was started has set its data aside. */
-const setAsideQueries = ({ masters, record: { restore: latest } }: ObservedCluster): HostQuery[] =>
-  latest ? masters.map((node) => ({ host: node.name, argv: ['test', '-e', previousDataPath(node, latest.requestedAt)] })) : [];
+/** For each member: whether the latest restore that was started has set its data aside. */
+const setAsideQueries = ({ nodes, record: { restore: latest } }: ObservedCluster): HostQuery[] =>
+  latest
+    ? etcdNodes({ nodes }).map((node) => ({ host: node.name, argv: ['test', '-e', previousDataPath(node, latest.requestedAt)] }))
+    : [];
 
 /**
  * Restores all etcd members from one snapshot, as a new etcd cluster that no old member can join. The old data is kept next to
@@ -45,16 +48,16 @@ export const restore: Planner<RestoreRequest, PlannedRestore> = {
   queries: (observedCluster, { backup }) => {
     const cluster = restorableCluster(observedCluster);
     return [
-      ...cluster.masters.flatMap((node) =>
-        [listMemberFilesQuery(node), etcdutlQuery(node), versionsQuery(node.layout), caPhaseQuery].map((argv) => ({
-          host: node.name,
-          argv,
-        })),
+      ...cluster.nodes.flatMap((node) =>
+        [
+          ...(node.etcd ? [listMemberFilesQuery(node), etcdutlQuery(node)] : []),
+          ...(node.master ? [versionsQuery(node.layout), caPhaseQuery] : []),
+        ].map((argv) => ({ host: node.name, argv })),
       ),
-      ...cluster.masters.flatMap((node) => [...memberSettingsQueries(cluster.spec, node), databaseSizeQuery(node)]),
-      ...(backup === undefined ? cluster.masters.map(isolationQuery) : []),
+      ...etcdNodes(cluster).flatMap((node) => [...memberSettingsQueries(cluster.spec, node), databaseSizeQuery(node)]),
+      ...(backup === undefined ? etcdNodes(cluster).map(isolationQuery) : []),
       ...setAsideQueries(cluster),
-      ...absentMasters(cluster).map((node) => ({
+      ...absentMembers(cluster).map((node) => ({
         host: cluster.first.name,
         argv: memberQuery(cluster.first.layout, cluster.spec, node),
       })),
@@ -80,7 +83,7 @@ export const restore: Planner<RestoreRequest, PlannedRestore> = {
     // the other checks would only distract from why there is nothing to continue from
     if (!backup && 'refused' in origin) return refuse(...origin.refused);
     if (request.cluster !== spec.name) return refuse(problem('restore.not-named', { typed: request.cluster, name: spec.name }));
-    const refused = checkMasters(cluster, participants, missing, resultOf);
+    const refused = checkMembers(cluster, participants, missing, resultOf);
     if ('refused' in origin) return refuse(...origin.refused, ...refused);
     if (refused.length > 0) return refuse(...refused);
     return {
@@ -120,28 +123,32 @@ function findParticipants(
 ): Participants & { readonly missing: readonly string[] } {
   const peersOf = (node: SiteNode) =>
     parseRestoredPeers(resultOf({ host: node.name, argv: listMemberFilesQuery(node) }).output, requestedAt);
-  const originalPeers = cluster.masters.map(peersOf).find((peers) => peers !== undefined);
-  const masters = cluster.masters.filter(({ nodeAddress }) => originalPeers?.includes(nodeAddress) !== false);
+  const originalPeers = etcdNodes(cluster)
+    .map(peersOf)
+    .find((peers) => peers !== undefined);
+  const members = etcdNodes(cluster).filter(({ nodeAddress }) => originalPeers?.includes(nodeAddress) !== false);
   return {
     requestedAt,
-    masters,
-    pending: masters.filter((node) => peersOf(node) === undefined),
-    missing: (originalPeers ?? []).filter((address) => !masters.some(({ nodeAddress }) => nodeAddress === address)),
-    excluded: absentMasters({ ...cluster, masters }).map(({ name }) => name),
+    members,
+    pending: members.filter((node) => peersOf(node) === undefined),
+    missing: (originalPeers ?? []).filter((address) => !members.some(({ nodeAddress }) => nodeAddress === address)),
+    excluded: absentMembers({ ...cluster, nodes: cluster.nodes.filter((node) => !node.etcd || members.includes(node)) }).map(
+      ({ name }) => name,
+    ),
     hasReplacedData: setAsideQueries(cluster).some((query) => resultOf(query).status === 0),
   };
 }
 
-/** Why the masters cannot be restored, whichever data they are to get. */
-function checkMasters(
+/** Why the members cannot be restored, whichever data they are to get. */
+function checkMembers(
   cluster: ObservedCluster,
-  { requestedAt, masters, pending, excluded }: Participants,
+  { requestedAt, members, pending, excluded }: Participants,
   missing: readonly string[],
   resultOf: QueryResultLookup,
 ): Problem[] {
   const { spec, record, first } = cluster;
   const memberStatuses = new Map(
-    absentMasters(cluster).map((node) => [
+    absentMembers(cluster).map((node) => [
       node.name,
       resultOf({ host: first.name, argv: memberQuery(first.layout, spec, node) }),
     ]),
@@ -151,9 +158,9 @@ function checkMasters(
     // a restore that has started must be able to finish
     ...(record.restore?.requestedAt === requestedAt ? [] : checkMovedFiles(cluster, resultOf)),
     ...checkAddresses(cluster),
-    ...masters.flatMap((node) => checkMemberSettings(spec, node, resultOf)),
+    ...members.flatMap((node) => checkMemberSettings(spec, node, resultOf)),
     ...(missing.length > 0 ? [problem('restore.member-missing', { addresses: missing })] : []),
-    ...(masters.length > 0 ? checkExcludedMasters(cluster, others, memberStatuses, pending.length < masters.length) : []),
+    ...(members.length > 0 ? checkExcludedMasters(cluster, others, memberStatuses, pending.length < members.length) : []),
     ...pending
       .filter((node) => resultOf({ host: node.name, argv: etcdutlQuery(node) }).status !== 0)
       .map(({ name, layout }) => problem('restore.no-etcdutl', { path: layout.etcdutl }, { host: name })),
@@ -164,6 +171,6 @@ function checkMasters(
 const restorableCluster = (cluster: ObservedCluster): ObservedCluster =>
   excludeNodes(excludeWipedHosts(cluster), (node) => isLeftBehind(cluster.record, node));
 
-/** The masters in the workspace's record that cannot take part in the restore. */
-const absentMasters = ({ record, masters }: ObservedCluster): NodeIdentity[] =>
-  record.nodes.filter(({ name, master }) => master && !masters.some((node) => node.name === name));
+/** The members in the workspace's record that cannot take part in the restore. */
+const absentMembers = ({ record, nodes }: ObservedCluster): NodeIdentity[] =>
+  etcdNodes(record).filter(({ name }) => !nodes.some((node) => node.name === name));

@@ -11,7 +11,7 @@ import { disablePods, startPods } from '../planner/stopped-pods.ts';
 import type { StepDraft } from '../planner/step.ts';
 import { healthChecksAfter } from '../planner/health-checks-after.ts';
 import type { ClusterSpec } from '../../spec/cluster-spec.ts';
-import type { SiteNode } from '../../cluster/site.ts';
+import { type SiteNode, firstMember } from '../../cluster/site.ts';
 import * as steps from '../../plan/steps/backup.ts';
 import type { StepKind } from '../../plan/step-kind.ts';
 import { initialTaints } from '../../templates/kubeadm.ts';
@@ -25,6 +25,8 @@ import { previousDataPath, restoreMemberCommand } from './new-member.ts';
 import { barqueFiles } from '../../model/layout.ts';
 import { awaitSystemPods, updateSystemAddresses } from '../../plan/steps/node-lifecycle.ts';
 import { systemAddresses } from '../planner/system-addresses.ts';
+import { etcdBalancerMembers } from '../planner/etcd-balancer.ts';
+import { etcdRoleLabel } from '../planner/reconfigure/labels.ts';
 
 const controlPlane = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'] as const;
 const [apiServer, ...apiClients] = controlPlane;
@@ -36,14 +38,17 @@ const [apiServer, ...apiClients] = controlPlane;
  */
 export function restoreSteps(
   cluster: ObservedCluster,
-  { requestedAt, masters, pending }: Participants,
+  { requestedAt, members, pending }: Participants,
   data: RestoredData,
 ): StepDraft[] {
   const { snapshot, size, digest, recovery, revisionBump, joined: joinedSinceBackup, removedNodes } = data;
   const { spec, nodes, first: respondingMaster, cluster: clusterUid } = cluster;
   const isExternal = spec.etcd.topology === 'external';
+  const masters = cluster.masters.filter((node) => !node.etcd || members.includes(node));
+  const restored = { spec, nodes: nodes.filter((node) => !node.etcd || members.includes(node)) };
   const coordinator = masters.includes(respondingMaster) ? respondingMaster : (masters[0] ?? respondingMaster);
-  const pki = etcdClientPki(spec, coordinator.layout);
+  const asked = firstMember({ first: coordinator, nodes: members });
+  const pki = etcdClientPki(spec, asked.layout);
   const network = resolveNetwork(spec.network.plugin);
   const { podCidrState: podCidrCleanup = [] } = network;
   // while no API server runs, no pod gets an address
@@ -68,7 +73,7 @@ export function restoreSteps(
     healthCheck({ name: 'static-pods-stopped', node: node.hostname, components, ...grace }, 180),
   ];
 
-  const stopped = pending.length > 0 ? masters : [];
+  const unlessRestored = (hosts: readonly SiteNode[]) => (pending.length > 0 ? hosts : []);
   const stopExternalEtcd = ({ layout }: SiteNode): Resource[] => (isExternal ? [{ kind: 'stopped', unit: layout.etcdUnit }] : []);
 
   const all = orderRestore<StepDraft>({
@@ -79,7 +84,7 @@ export function restoreSteps(
             { kind: 'directory', path: barqueFiles.snapshots, mode: 0o700 },
             { kind: 'binary', path: snapshot, mode: 0o600, blob: { digest, size, compression: 'none' }, installed: digest },
           ]),
-    stop: stepsOn(steps.stopControlPlane, stopped, (node) => [
+    stop: stepsOn(steps.stopControlPlane, unlessRestored(masters), (node) => [
       // static pods are stopped only by a running kubelet
       { kind: 'service', unit: node.layout.kubeletUnit, started: true, watch: [] },
       // without its etcd an API server takes 30 s to exit, and it has nothing to save
@@ -87,7 +92,9 @@ export function restoreSteps(
       // a kubelet that has not reached the API since it started stops no pod; etcd's log survives a kill
       ...(isExternal ? [] : stopPods(node, ['etcd'], { graceSeconds: 15 })),
     ]),
-    recover: recovery ? stepsOn(steps.recoverEtcd, stopped, (node) => [...stopExternalEtcd(node), recovery.save(node)]) : [],
+    recover: recovery
+      ? stepsOn(steps.recoverEtcd, unlessRestored(members), (node) => [...stopExternalEtcd(node), recovery.save(node)])
+      : [],
     clearPodCidrs: stepsOn(steps.clearPodCidr, nodesWithStalePodCidr, () => podCidrCleanup),
     replaceData: stepsOn(steps.restoreEtcd, pending, (node) => [
       ...stopExternalEtcd(node),
@@ -96,19 +103,21 @@ export function restoreSteps(
       // an unfinished move must update the restored system objects again
       ...(isMoving ? Object.values(addresses).map(({ marker: path }) => ({ kind: 'absent', path }) as const) : []),
       { kind: 'moved-path', from: `${node.storage.etcd}/member`, to: previousDataPath(node, requestedAt) },
-      restoreMemberCommand({ node, members: masters, cluster: clusterUid, snapshot, size, requestedAt, revisionBump }),
+      restoreMemberCommand({ node, members, cluster: clusterUid, snapshot, size, requestedAt, revisionBump }),
     ]),
-    startEtcd: stepsOn(steps.startEtcd, masters, (node) =>
-      isExternal ? [etcdService({ spec, masters }, node)] : startPods(node, ['etcd']),
+    startEtcd: stepsOn(steps.startEtcd, members, (node) =>
+      isExternal ? [etcdService(restored, node)] : startPods(node, ['etcd']),
     ),
-    checkEtcd: stepsOn(steps.etcdConsistent, [coordinator], () => [
-      ...clearNospaceAlarm(coordinator.layout, pki, masters.length, size),
-      healthCheck({ name: 'etcd-quorum', members: masters.length, pki }, snapshotTimeoutSeconds(size, 120)),
+    checkEtcd: stepsOn(steps.etcdConsistent, [asked], () => [
+      ...clearNospaceAlarm(asked.layout, pki, members.length, size),
+      healthCheck({ name: 'etcd-quorum', members: members.length, pki }, snapshotTimeoutSeconds(size, 120)),
       healthCheck({ name: 'etcd-hashes-match', pki, minRevision: String(data.minRevision) }, snapshotTimeoutSeconds(size, 60)),
     ]),
     serveApi: stepsOn(steps.startControlPlane, masters, (node) => [
       // masters that were off still have the old data when they come back
       ...(resolveEndpoint(spec.endpoint).backendResources?.(masters, node) ?? []),
+      // nor may its load balancer lead to a member that was left out
+      ...(node.etcd ? [] : etcdBalancerMembers(members)),
       // the others need the API server, and would only slow its start
       ...startPods(node, [apiServer]),
       healthCheck({ name: 'api-servers-ready', servers: [apiServerUrl(cluster, node)] }, 240),
@@ -133,14 +142,14 @@ export function restoreSteps(
     removeNodes: stepsOn(steps.removeFormerNodes, removedNodes.length > 0 ? [coordinator] : [], () =>
       removedNodes.map((hostname) => deleteNodeCommand(coordinator.layout, hostname, `former-${requestedAt}-${hostname}`)),
     ),
-    removeCopies: stepsOn(steps.clearSnapshot, masters, () => [
+    removeCopies: stepsOn(steps.clearSnapshot, members, () => [
       { kind: 'absent', path: barqueFiles.snapshots },
       ...(digest === undefined
         ? []
         : [{ kind: 'absent', path: `${barqueFiles.state}/blobs/${digest.replace('sha256:', '')}` } as const]),
     ]),
   });
-  const checks = healthChecksAfter({ ...cluster, masters, first: coordinator }, all);
+  const checks = healthChecksAfter({ ...cluster, masters, first: coordinator }, all, {}, members.length);
   // an unfinished move may have replaced the recorded endpoint, and can go on only after the restore
   return [...all, ...checks.filter(({ kind }) => !isMoving || (kind !== singleVip && kind !== systemPodsReady))];
 }
@@ -151,6 +160,7 @@ const joinLabelsAndTaints = (spec: ClusterSpec, node: SiteNode): LabelsResource 
   node: node.hostname,
   labels: {
     ...node.labels,
+    ...etcdRoleLabel(node),
     ...(node.master && {
       'node-role.kubernetes.io/control-plane': '',
       'node.kubernetes.io/exclude-from-external-load-balancers': '',

@@ -14,6 +14,7 @@ import { type Problem, problem } from '../../problems/problem.ts';
 import type { ObservedCluster } from '../operation.ts';
 import type { HostQuery, QueryResultLookup } from '../queries.ts';
 import type { SnapshotChoice } from './recover-etcd.ts';
+import { etcdNodes } from '../../spec/roles.ts';
 
 type Seen = ClusterRecord['seen'];
 
@@ -54,7 +55,7 @@ export interface Survivor {
 
 export function listSurvivors(cluster: ObservedCluster, resultOf: QueryResultLookup): Survivor[] {
   const running = listRunningMembers(cluster);
-  return cluster.masters.flatMap((node) => {
+  return etcdNodes(cluster).flatMap((node) => {
     const size = Number(/^\d{1,12}(?= )/.exec(resultOf(databaseSizeQuery(node)).output)?.[0] ?? 0);
     const member = running.find(({ host }) => host === node.name);
     const hasOtherData = !member && cluster.observed.hosts.some(({ host, etcd }) => host === node.name && etcd);

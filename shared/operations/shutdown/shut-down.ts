@@ -6,13 +6,14 @@ import type { StepDraft } from '../planner/step.ts';
 import { problem } from '../../problems/problem.ts';
 import type { CommandResource } from '../../plan/resources/command.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
-import type { SiteNode } from '../../cluster/site.ts';
+import { type SiteNode, firstMember } from '../../cluster/site.ts';
 import * as power from './steps.ts';
 import { stepId } from '../../plan/step-draft.ts';
 import type { StepKind } from '../../plan/step-kind.ts';
 import { wipedHostWarnings, excludeWipedHosts } from '../wiped-hosts.ts';
 import type { ObservedCluster, Planner } from '../operation.ts';
 import type { ShutDownRequest } from './request.ts';
+import { etcdNodes } from '../../spec/roles.ts';
 
 /**
  * Stops a whole cluster: workloads first, then the control plane, then etcd, then the hosts. No node is cordoned or drained, and
@@ -35,7 +36,7 @@ export const shutDown: Planner<ShutDownRequest> = {
 const stopKubelet = ({ layout }: SiteNode): Resource => ({ kind: 'stopped', unit: layout.kubeletUnit });
 
 function buildSteps(cluster: ObservedCluster, powerOff: boolean): StepDraft[] {
-  const { spec, nodes, masters, first: firstMaster } = excludeWipedHosts(cluster);
+  const { spec, nodes, first } = excludeWipedHosts(cluster);
   const isStacked = spec.etcd.topology === 'stacked';
   const stepsOn = (
     kind: StepKind,
@@ -64,12 +65,12 @@ function buildSteps(cluster: ObservedCluster, powerOff: boolean): StepDraft[] {
     { kind: 'no-containers', but: etcd },
   ]);
   const etcdConsistencyCheck = hasAllEtcdMembers(cluster)
-    ? stepsOn(power.checkEtcdConsistency, [firstMaster], systemPods, ({ layout }) => [
+    ? stepsOn(power.checkEtcdConsistency, [firstMember({ first, nodes })], systemPods, ({ layout }) => [
         // all members have the same data hash
         healthCheck({ name: 'etcd-hashes-match', pki: etcdClientPki(spec, layout) }, 60),
       ]).map((step): StepDraft => ({ ...step, phase: 'verify', risk: 'read-only' }))
     : [];
-  const etcdStops = stepsOn(power.stopEtcd, masters, [...systemPods, ...etcdConsistencyCheck], ({ layout }) => [
+  const etcdStops = stepsOn(power.stopEtcd, etcdNodes({ nodes }), [...systemPods, ...etcdConsistencyCheck], ({ layout }) => [
     isStacked ? { kind: 'no-containers', but: [] } : { kind: 'stopped', unit: layout.etcdUnit },
   ]);
   const powerOffs = powerOff
@@ -80,12 +81,10 @@ function buildSteps(cluster: ObservedCluster, powerOff: boolean): StepDraft[] {
 
 /**
  * Whether all etcd members are serving, so that their data can be compared. If they agree after writes have stopped, no data is
- * lost when a master does not come back.
+ * lost when a member does not come back.
  */
 const hasAllEtcdMembers = ({ record, observed }: ObservedCluster): boolean =>
-  record.nodes
-    .filter(({ master }) => master)
-    .every(({ name }) => isServing(observed.hosts.find(({ host }) => host === name)?.etcd));
+  etcdNodes(record).every(({ name }) => isServing(observed.hosts.find(({ host }) => host === name)?.etcd));
 
 const timer = 'barque-power-off';
 /** Powers off after a minute, like shutdown(8). By then the run has ended, even if Barque runs on one of these hosts. */

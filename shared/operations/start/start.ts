@@ -15,6 +15,7 @@ import { wipedHostWarnings, excludeWipedHosts } from '../wiped-hosts.ts';
 import type { ObservedCluster, Planner } from '../operation.ts';
 import type { StartRequest } from './request.ts';
 import { startNode } from './steps.ts';
+import { etcdNodes } from '../../spec/roles.ts';
 
 /**
  * Starts a cluster, or verifies that it has started on boot. All hosts start at once: an etcd member waits for the quorum, an API
@@ -23,10 +24,10 @@ import { startNode } from './steps.ts';
 export const start: Planner<StartRequest> = {
   awaitsHosts: true,
   toleratesClusterState: () => true,
-  queries: (cluster) => cluster.masters.flatMap((node) => Object.values(dataQueries(cluster, node))),
+  queries: (cluster) => etcdNodes(cluster).flatMap((node) => Object.values(dataQueries(cluster, node))),
   plan: (observedCluster, _, resultOf) => {
     const withFiles = excludeWipedHosts(observedCluster);
-    const empty = withFiles.masters.filter((node) => lacksEtcdData(withFiles, node, resultOf));
+    const empty = etcdNodes(withFiles).filter((node) => lacksEtcdData(withFiles, node, resultOf));
     const cluster = excludeNodes(withFiles, (node) => empty.includes(node) || isLeftBehind(withFiles.record, node));
     const skipped = empty.map((node) => problem('start.no-etcd-data', { path: node.storage.etcd }, { host: node.name }));
     const steps = cluster.nodes.map((node): StepDraft => ({
@@ -36,7 +37,7 @@ export const start: Planner<StartRequest> = {
       resources: buildResources(cluster, node),
     }));
     return {
-      refused: cluster.masters.length === 0 ? skipped : [],
+      refused: etcdNodes(cluster).length === 0 ? skipped : [],
       warnings: [
         ...observedCluster.unreachable.map(({ name }) => problem('start.unreached', {}, { host: name })),
         ...wipedHostWarnings(observedCluster),
@@ -60,11 +61,11 @@ function lacksEtcdData(cluster: ObservedCluster, node: SiteNode, resultOf: Query
 }
 
 function buildResources(cluster: ObservedCluster, node: SiteNode): Resource[] {
-  const { spec, masters } = cluster;
+  const { spec } = cluster;
   const probe = kubeletHealthProbe(spec, node.layout);
   return [
     // a running member is not restarted even if its files are newer, because all members would restart at once
-    ...(node.master && spec.etcd.topology === 'external' ? [{ ...etcdService({ spec, masters }, node), watch: [] }] : []),
+    ...(node.etcd && spec.etcd.topology === 'external' ? [{ ...etcdService(cluster, node), watch: [] }] : []),
     { kind: 'service', unit: node.layout.kubeletUnit, started: true, watch: [], ...(probe && { readinessProbe: probe }) },
     ...(node.master ? [healthCheck({ name: 'api-servers-ready', servers: [apiServerUrl(cluster, node)] }, 300)] : []),
   ];

@@ -7,6 +7,7 @@ import type { Problem } from '../../problems/problem.ts';
 const changes = [
   'settings',
   'members',
+  'etcd-members',
   'certificates',
   'ca-expiry',
   'ca-keys',

@@ -37,12 +37,12 @@ export const etcdImageName = (site: Site, node: SiteNode, version: string): stri
   isIntermediate(site, version) ? etcdImage(version) : requireImage(site.bundle, archOf(node), repositories.etcd).name;
 
 /**
- * Upgrades the etcd members to one version, in the order of `masters`. A newer member is skipped. A member that has the version
+ * Upgrades the etcd members to one version, in the order of `members`. A newer member is skipped. A member that has the version
  * but does not answer is retried first, without waiting for a quorum that may need this very member.
  */
-export function etcdStage(site: Site, masters: readonly InstalledVersions[], version: string): Stage {
-  const failed = masters.filter(({ etcd, isEtcdUnresponsive }) => isEtcdUnresponsive && etcd === version).map(({ node }) => node);
-  const outdated = masters.filter(({ etcd }) => etcd === undefined || compareVersions(etcd, version) < 0);
+export function etcdStage(site: Site, members: readonly InstalledVersions[], version: string): Stage {
+  const failed = members.filter(({ etcd, isEtcdUnresponsive }) => isEtcdUnresponsive && etcd === version).map(({ node }) => node);
+  const outdated = members.filter(({ etcd }) => etcd === undefined || compareVersions(etcd, version) < 0);
   const changesMinor = outdated.some(({ etcd = version }) => minorOf(etcd) < minorOf(version));
   // no member's upgrade begins after the maintenance window has ended
   const update = {

@@ -37,7 +37,7 @@ export interface InstalledVersions {
   readonly isControlPlaneUnfinished: boolean;
   /** The static pod manifests that were edited after kubeadm had written them. */
   readonly edited: readonly string[];
-  /** The version that a master's etcd member reports; if it does not answer, the version of its manifest or its binary. */
+  /** The version that its etcd member reports; if it does not answer, the version of its manifest or its binary. */
   readonly etcd: string | undefined;
   readonly isEtcdUnresponsive?: boolean;
 }
@@ -68,11 +68,11 @@ const findReportedEtcdVersion = ({ observed }: ObservedCluster, name: string): s
   extractVersion(observed.hosts.find(({ host }) => host === name)?.etcd?.version ?? '');
 
 export const installedVersionQueries = (cluster: ObservedCluster): HostQuery[] =>
-  cluster.nodes.flatMap(({ name: host, master }) =>
+  cluster.nodes.flatMap(({ name: host, master, etcd }) =>
     [
       ...[digestsQuery, flagsQuery, workDirectoryQuery],
       ...(master ? [controlPlaneQuery(layout), baselineQuery, manifestsQuery, ...controlPlanePods.flatMap(newerQueries)] : []),
-      ...(master && findReportedEtcdVersion(cluster, host) === undefined ? [etcdQuery(cluster)] : []),
+      ...(etcd && findReportedEtcdVersion(cluster, host) === undefined ? [etcdQuery(cluster)] : []),
     ].map((argv) => ({ host, argv })),
   );
 
@@ -115,6 +115,6 @@ export function parseInstalledVersions(
     isControlPlaneUnfinished: workFiles.status === 0 && controlPlanePods.some((pod) => workFiles.output.includes(pod)),
     edited: node.master ? controlPlanePods.filter(isEdited).map((pod) => manifestPath(layout, pod)) : [],
     etcd: reportedEtcdVersion ?? parseEtcdVersion(resultOf(etcdQuery(cluster)).output),
-    isEtcdUnresponsive: node.master && reportedEtcdVersion === undefined,
+    isEtcdUnresponsive: node.etcd && reportedEtcdVersion === undefined,
   };
 }

@@ -15,6 +15,7 @@ import type { BundleManifest } from '../../model/bundle.ts';
 import { controlPlaneImages, etcdImage } from '../../needs/intermediate-versions.ts';
 import { type Problem, problem } from '../../problems/problem.ts';
 import type { InstalledVersions } from './installed.ts';
+import { isControlPlane } from '../../spec/roles.ts';
 
 /** The versions that an upgrade passes through. */
 export interface UpgradePath {
@@ -75,7 +76,7 @@ export function findUpgradePath(
     return { refused: [problem('upgrade.too-far', { from: oldest, to, most: maxVersion })] };
   }
 
-  const members = sorted(masters.map(({ etcd }) => etcd));
+  const members = sorted(installed.map(({ etcd }) => etcd));
   const [etcdFrom, etcdNewest, etcdTo] = [members[0], members.at(-1), bundledEtcdVersion(site)];
   if (etcdNewest !== undefined && etcdTo !== undefined && minorOf(etcdNewest) > minorOf(etcdTo))
     return { refused: [downgradeProblem('etcd', etcdNewest, etcdTo)] };
@@ -108,13 +109,13 @@ export function findUpgradePath(
       refused: [problem('upgrade.bundle-lacks', { parts: missing, from: `1.${minorOf(installedVersions[0] ?? to)}`, to })],
     };
   // the last member may have received the new version, and failed to start with it
-  const hasUnverifiedMember = masters.some(({ etcd, isEtcdUnresponsive }) => isEtcdUnresponsive && etcd === etcdTo);
+  const hasUnverifiedMember = installed.some(({ etcd, isEtcdUnresponsive }) => isEtcdUnresponsive && etcd === etcdTo);
   return { from, kubernetes, etcdFrom, etcd: changesEtcd || hasUnverifiedMember ? sorted([intermediateEtcd, etcdTo]) : [] };
 }
 
 /** Lists the binaries and images of intermediate versions that are missing from the bundle. */
 function findMissingParts(
-  { spec, bundle, masters }: Site,
+  { spec, bundle, nodes }: Site,
   intermediate: readonly string[],
   intermediateEtcd: string | undefined,
 ): string[] {
@@ -125,7 +126,7 @@ function findMissingParts(
     ...etcdVersionsFor('external').map((version) => versionedBinaryName(etcdBinaryName, version)),
   ];
   const images = [...intermediate.flatMap(controlPlaneImages), ...etcdVersionsFor('stacked').map(etcdImage)];
-  return [...new Set(masters.map(archOf))].flatMap((arch) =>
+  return [...new Set(nodes.filter(isControlPlane).map(archOf))].flatMap((arch) =>
     [
       ...binaries.filter((name) => !findBinary(bundle, name, arch)),
       ...images.filter((name) => !findImage(bundle, name, arch)),

@@ -23,6 +23,7 @@ import type { UpgradePath } from './path.ts';
 import { parseRemovedApis } from './removed-apis.ts';
 import { removedSettings } from './removed-settings.ts';
 import type { QueryResultLookup, HostQuery } from '../queries.ts';
+import { isControlPlane } from '../../spec/roles.ts';
 
 /** The blockers (`refused`) and the warnings of a check. */
 type Findings = Pick<PlannedOperation, 'refused' | 'warnings'>;
@@ -60,11 +61,11 @@ export function unavailableNodes(
 ): Problem[] {
   const isResumed = installed.some((one) => one.isUpgradeInProgress);
   const unhealthy = isUnresponsive(state)
-    ? nodes.filter(({ master }) => master).map(({ name }) => name)
+    ? nodes.filter(isControlPlane).map(({ name }) => name)
     : listUnavailableNodes(state).map(({ host }) => host);
   const unreadable = installed.filter(
     ({ node, controlPlane, kubeletFlags, etcd }) =>
-      kubeletFlags === undefined || (node.master && (controlPlane.length === 0 || etcd === undefined)),
+      kubeletFlags === undefined || (node.master && controlPlane.length === 0) || (node.etcd && etcd === undefined),
   );
   const hosts = [
     ...unreachable.map(({ name }) => name),
@@ -94,7 +95,7 @@ export function checkUnfinishedApply(cluster: ObservedCluster, installed: readon
   const masters = installed.filter(({ node }) => node.master);
   const canApply =
     masters.every(({ controlPlane }) => controlPlane.every((version) => version === record.spec.kubernetes.version)) &&
-    new Set(masters.map(({ etcd }) => etcd)).size === 1;
+    new Set(installed.filter(({ node }) => node.etcd).map(({ etcd }) => etcd)).size === 1;
   return canApply ? { refused: problems, warnings: [] } : { refused: [], warnings: problems };
 }
 

@@ -20,6 +20,7 @@ import { parsePinnedImages, parseStaged, stagedImagesPath, stagedPath, stagedQue
 import * as kinds from './steps.ts';
 import { upgrade } from './upgrade.ts';
 import { upgradeDurationNote } from './forecast.ts';
+import { etcdNodes } from '../../spec/roles.ts';
 
 const toUpgradeRequest = (request: StageRequest): UpgradeRequest => ({ ...request, operation: 'upgrade' });
 
@@ -42,7 +43,7 @@ export const stageUpgrade: Planner<StageRequest> = {
     return {
       refused: blockers.length > 0 ? [...blockers, ...windowBlockers] : [],
       warnings: [...windowNotice, ...windowBlockers, ...planned.warnings],
-      steps: transfers.flatMap((one) => [stagingStep(one, masters, getResult), emptyStoresStep(one.node)]),
+      steps: transfers.flatMap((one) => [stagingStep(one, etcdNodes(cluster), getResult), emptyStoresStep(one.node)]),
       preflightSteps: planned.steps,
       backup: 'none',
       notes: (now) => [
@@ -110,20 +111,20 @@ function checkNode(bundle: BundleManifest, { node, binaries, images }: Transfers
 const unpinImages = (names: readonly string[]): Resource[] =>
   names.length === 0 ? [] : [{ kind: 'images', images: [], supersedes: names }];
 
-/** Masters are staged one at a time, because unpacking images stalls the disk that etcd syncs to. */
+/** etcd's hosts are staged one at a time, because unpacking images stalls the disk that etcd syncs to. */
 function stagingStep(
   { node, binaries, images }: Transfers,
-  masters: readonly SiteNode[],
+  members: readonly SiteNode[],
   getResult: QueryResultLookup,
 ): StepDraft {
-  const previousMaster = masters[masters.indexOf(node) - 1];
+  const previous = members[members.indexOf(node) - 1];
   const staged = parseStaged(node, getResult);
   const [paths, names] = [binaries.map(stagedPath), images.map(({ name }) => name)];
   return {
     phase: 'images',
     kind: kinds.stageFiles,
     node,
-    needs: previousMaster ? [stepId(kinds.stageFiles, previousMaster)] : [],
+    needs: previous ? [stepId(kinds.stageFiles, previous)] : [],
     resources: [
       { kind: 'directory', path: stagingDirectory, mode: 0o700 },
       // remove what was staged from another bundle

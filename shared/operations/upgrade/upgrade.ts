@@ -59,6 +59,7 @@ import { planMonitoring, servicesQuery } from '../planner/monitoring.ts';
 import { repositories } from '../../catalog/repositories.ts';
 import type { HostQuery } from '../queries.ts';
 import { appliedSpecContent } from '../../spec/free-form.ts';
+import { etcdNodes } from '../../spec/roles.ts';
 
 const queries = (cluster: ObservedCluster): HostQuery[] => [
   servicesQuery(cluster),
@@ -93,7 +94,10 @@ export const upgrade: Planner<UpgradeRequest, PlannedUpgrade> = {
   workspaceBytes: ({ observed }) => Math.max(0, ...observed.hosts.map(({ etcd }) => etcd?.dbSize ?? 0)),
   plan: (cluster, request, resultOf) => {
     const cordons = resultOf(cordonsQuery(cluster.first));
-    const nodesInOrder = [...inUpdateOrder(cluster.spec, cluster.observed, cluster.masters), ...cluster.workers];
+    const nodesInOrder = [
+      ...inUpdateOrder(cluster.spec, cluster.observed, cluster.nodes),
+      ...cluster.workers.filter(({ etcd }) => !etcd),
+    ];
     const installed = nodesInOrder.map((node) => parseInstalledVersions(node, cluster, resultOf));
     const { site, settings } = buildTarget(cluster, installed);
     const { version } = site.spec.kubernetes;
@@ -133,7 +137,15 @@ export const upgrade: Planner<UpgradeRequest, PlannedUpgrade> = {
       prePullStage(site, installed, path),
       ...path.kubernetes.flatMap((one) => withBackup(controlPlaneStage(site, masters, one))),
       uploadConfigStage(site, cluster.spec),
-      ...path.etcd.flatMap((one) => withBackup(etcdStage(site, masters, one))),
+      ...path.etcd.flatMap((one) =>
+        withBackup(
+          etcdStage(
+            site,
+            installed.filter(({ node }) => node.etcd),
+            one,
+          ),
+        ),
+      ),
       nodesStage(
         site,
         unfinishedFirst(startedMastersFirst(cluster, installed, version), ({ node }) => node, cordons),
@@ -257,7 +269,7 @@ function planBackups(
 }
 
 /**
- * Pre-pulls all images and kubeadm binaries before anything restarts. Masters do so one at a time: unpacking images stalls the
+ * Pre-pulls all images and kubeadm binaries before anything restarts. etcd's hosts do so one at a time: unpacking images stalls the
  * disk that etcd syncs to, and with two members stalled no write succeeds.
  */
 function prePullStage(site: Site, installed: readonly InstalledVersions[], path: UpgradePath): Stage {
@@ -265,10 +277,10 @@ function prePullStage(site: Site, installed: readonly InstalledVersions[], path:
   const podImageNames = podImages(spec, bundle);
   const stackedVersions = spec.etcd.topology === 'stacked' ? path.etcd : [];
   const kubeadms = new Set([...path.kubernetes, ...stackedVersions.map((one) => kubeadmForEtcd(site, one)), bundle.kubernetes]);
-  const masters = installed.map(({ node }) => node).filter(({ master }) => master);
+  const members = etcdNodes({ nodes: installed.map(({ node }) => node) });
   return {
     steps: installed.map(({ node }) => {
-      const previous = masters[masters.indexOf(node) - 1];
+      const previous = members[members.indexOf(node) - 1];
       const intermediateImageNames = [
         ...path.kubernetes.flatMap(controlPlaneImages),
         ...stackedVersions.map((one) => etcdImageName(site, node, one)),

@@ -11,6 +11,7 @@ export const timedFaults = [
   'keepalived',
   'master-network',
   'backend-network',
+  'etcd-network',
   'worker-network',
 ] as const;
 export type TimedFault = (typeof timedFaults)[number];
@@ -24,6 +25,7 @@ export const faultLabels: Readonly<Record<FaultName, LocalizedText>> = {
   'etcd-leader': { en: 'etcd leader frozen', zh: '冻结 etcd leader' },
   keepalived: { en: 'Keepalived frozen', zh: '冻结 Keepalived' },
   'master-network': { en: 'Master isolated', zh: '隔离 master 网络' },
+  'etcd-network': { en: 'etcd host isolated', zh: '隔离 etcd 主机' },
   'backend-network': { en: 'Master behind the VIP isolated', zh: '隔离虚拟 IP 后端的 master' },
   'worker-network': { en: 'Worker isolated', zh: '隔离 worker 网络' },
   reboot: { en: 'Host rebooted', zh: '重启主机' },

@@ -101,6 +101,12 @@ export const etcdQuorum: StepKind = {
   typicalMs: 500,
 };
 
+export const etcdBalancer: StepKind = {
+  title: 'etcd-balancer',
+  label: { en: 'load balancer for etcd', zh: 'etcd 的负载均衡' },
+  typicalMs: 300,
+};
+
 export const init: StepKind = {
   title: 'init',
   label: { en: 'kubeadm init', zh: 'kubeadm init' },

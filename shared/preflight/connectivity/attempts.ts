@@ -25,7 +25,7 @@ export function formatFlow({ kind, what, ipv6 }: Attempt): string {
 /** Whether a host is new: it has no cluster marker, so no deployment has begun on it. */
 export const isNew = ({ facts }: SiteNode): boolean => facts.cluster === undefined;
 
-const inboundFlows = (spec: ClusterSpec, { master, port }: SiteNode) => flowsToRole(master ? 'master' : 'worker', spec, port);
+const inboundFlows = (spec: ClusterSpec, node: SiteNode) => flowsToRole(node, spec, node.port);
 
 /** Everything about a node that determines its tests. Results are valid only while this key stays the same. */
 export const connectivityKey = (spec: ClusterSpec, node: SiteNode): string =>
@@ -63,7 +63,10 @@ export function planAttempts({ spec, nodes }: Pick<SurveyedSite, 'spec' | 'nodes
         ...flows
           .filter(
             ({ clients: { who: senders } }) =>
-              senders.includes('anybody') || senders.includes('nodes') || (from.master && senders.includes('masters')),
+              senders.includes('anybody') ||
+              senders.includes('nodes') ||
+              (from.master && senders.includes('masters')) ||
+              (from.etcd && senders.includes('etcd')),
           )
           .map(({ protocol, port }) => ({ kind: protocol, what: `${port ?? ''}`, to })),
         ...(from.nic ? [{ kind: 'mtu', what: `${from.nic.mtu}`, to } as const] : []),

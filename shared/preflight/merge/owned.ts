@@ -12,6 +12,7 @@ import { clusterDns } from '../../spec/service-addresses.ts';
 import { patchDirectory } from '../../templates/kubeadm.ts';
 import { imagesPlugin, runtimePlugin } from './containerd.ts';
 import { type MergeFinding, mergePath, type MergeInput } from './fault.ts';
+import { wantsMember } from '../../spec/roles.ts';
 
 /** A kubeadm or containerd configuration key that Barque manages, and that the spec's `merge` (raw overrides) should not set. */
 interface ManagedKey {
@@ -102,7 +103,12 @@ const localEtcd = ['https://127.0.0.1:2379'];
 
 /** The cluster's own members work as endpoints, with a slower failover. Any other endpoint belongs to another cluster. */
 function allowOwnMembers(spec: ClusterSpec): Partial<ManagedKey> {
-  const memberUrls = [...localEtcd, ...masters(spec).map(({ nodeAddress }) => `https://${nodeAddress}:2379`)];
+  const memberUrls = [
+    ...localEtcd,
+    ...spec.nodes
+      .filter((node) => wantsMember(spec, node))
+      .map(({ address, nodeAddress = address }) => `https://${nodeAddress}:2379`),
+  ];
   return { mayWork: (value) => splitItems(value).every((url) => memberUrls.includes(url)) };
 }
 

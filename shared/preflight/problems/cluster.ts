@@ -3,19 +3,34 @@ import { kind, list } from '../../problems/define.ts';
 /** Warnings about the number of masters and about changes to an existing cluster. */
 export const clusterChangeProblems = {
   // `survives`: the number of member failures that etcd tolerates
+  'check.even-members': kind<{ members: number }>({
+    retry: false,
+    en: (p) => ({
+      what: 'An even number of nodes has the role etcd',
+      found: `${p.members} members, which tolerate no more failures than ${p.members - 1}`,
+      expected: '3 (tolerates 1 failure) or 5 (tolerates 2 failures)',
+      remedies: ['Give the role etcd to one node more, or one fewer. A master can have it too'],
+    }),
+    zh: (p) => ({
+      what: '具有 etcd 角色的节点为偶数台',
+      found: `${p.members} 个成员，可容忍的故障数与 ${p.members - 1} 个成员相同`,
+      expected: '3 台（容忍 1 台故障）或 5 台（容忍 2 台故障）',
+      remedies: ['增加或减少一台具有 etcd 角色的节点；master 也可以具有该角色'],
+    }),
+  }),
   'check.quorum': kind<{ members: number; survives: number }>({
     retry: false,
     en: (p) => ({
-      what: 'This number of masters gives etcd poor fault tolerance',
+      what: 'This number of members gives etcd poor fault tolerance',
       found: `etcd members: ${p.members}, of which ${p.survives === 0 ? 'none' : p.survives} can fail`,
       expected: '3 (tolerates 1 failure) or 5 (tolerates 2 failures)',
-      remedies: ['Use three masters'],
+      remedies: ['Use three masters, or three nodes with the role etcd'],
     }),
     zh: (p) => ({
-      what: 'master 的数量不适合 etcd',
+      what: 'etcd 成员的数量不利于容错',
       found: `${p.members} 台：可容忍 ${p.survives} 台故障`,
       expected: '3 台（容忍 1 台故障）或 5 台（容忍 2 台故障）',
-      remedies: ['使用三台 master'],
+      remedies: ['使用三台 master，或三台具有 etcd 角色的节点'],
     }),
   }),
   'check.second-master': kind<Record<string, never>>({

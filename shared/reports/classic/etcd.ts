@@ -7,8 +7,8 @@ import { type ClassicSite, versions } from './site.ts';
 // etcd's files in the manual Kubernetes 1.10 ("classic") procedure, which Barque documents but does not run.
 
 /** /etc/etcd.env, without settings that etcd 3.1 does not know: it would warn about each. */
-export const etcdSettings = ({ spec, masters }: ClassicSite, node: NamedNode): string =>
-  formatContent(etcdEnvironment({ spec, masters, cluster: spec.name }, node, versions.etcd)).replace(
+export const etcdSettings = ({ spec, nodes }: ClassicSite, node: NamedNode): string =>
+  formatContent(etcdEnvironment({ spec, nodes, cluster: spec.name }, node, versions.etcd)).replace(
     /^ETCD_(EXPERIMENTAL_\w+|LISTEN_METRICS_URLS)=.*\n/gm,
     '',
   );

@@ -1,7 +1,7 @@
 import { type Content, secret } from '../../model/content.ts';
 import { layout, unitPath } from '../../model/layout.ts';
 import { pkiNames } from '../../model/pki-names.ts';
-import { etcdMemberPki, certificatePair } from '../../operations/planner/certificates.ts';
+import { etcdPki, certificatePair } from '../../operations/planner/certificates.ts';
 import type { FileResource } from '../../plan/resources/file.ts';
 import { etcdFiles } from '../../spec/etcd-files.ts';
 import type { NamedNode } from '../../spec/resolve.ts';
@@ -46,7 +46,7 @@ const masterFiles = (site: ClassicSite, node: NamedNode): FileResource[] => [
   ...certificatePair(layout.kubernetesPki, 'ca', pkiNames.kubernetesAuthority),
   ...certificatePair(layout.kubernetesPki, 'front-proxy-ca', pkiNames.frontProxyAuthority),
   ...certificatePair(layout.kubernetesPki, 'sa', pkiNames.serviceAccount, 'pub'),
-  ...etcdMemberPki(site, node),
+  ...etcdPki(site, node),
   file(`${etcdFiles(site.spec).directory}/ca-key.pem`, [secret(pkiNames.etcdAuthority.key)], 0o600),
   file(etcdFiles(site.spec).environment, etcdSettings(site, node)),
   file(unitPath('etcd.service'), etcdService(site)),

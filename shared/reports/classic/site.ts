@@ -4,6 +4,7 @@ import type { LocalizedText } from '../../model/language.ts';
 import { problem, ProblemError } from '../../problems/problem.ts';
 import type { ClusterSpec } from '../../spec/cluster-spec.ts';
 import type { NamedNode } from '../../spec/resolve.ts';
+import { wantsMember } from '../../spec/roles.ts';
 
 /** The warning at the top of every document of the manual Kubernetes 1.10 ("classic") procedure. */
 export const notice: LocalizedText = {
@@ -48,6 +49,9 @@ export function buildClassicSite(original: ClusterSpec): ClassicSite {
     throw new ProblemError(problem('spec.choice', { path: 'network.dualStack', found: 'true', allowed: ['false'] }));
   if (endpoint.kind !== 'keepalived')
     throw new ProblemError(problem('spec.choice', { path: 'endpoint.kind', found: endpoint.kind, allowed: ['keepalived'] }));
+  // the procedure of 2018 runs etcd on the masters
+  if (original.nodes.some((node) => wantsMember(original, node) !== node.roles.includes('master')))
+    throw new ProblemError(problem('spec.choice', { path: 'nodes[].roles', found: 'etcd', allowed: ['master', 'worker'] }));
   const spec: ClusterSpec = {
     ...original,
     etcd: { ...original.etcd, topology: 'external', files: 'classic' },

@@ -6,14 +6,14 @@ import { setting } from '../../model/setting.ts';
 export const etcd = z.strictObject({
   topology: setting(z.enum(['external', 'stacked']).default('external'), {
     about: {
-      en: '`external`: a systemd service on the masters; `stacked`: kubeadm’s static pod',
-      zh: '`external`：作为 master 上的服务运行；`stacked`：作为 kubeadm 的静态 Pod 在 master 上运行',
+      en: '`external`: a systemd service on the masters, or on the nodes with the role `etcd`; `stacked`: kubeadm’s static pod',
+      zh: '`external`：作为 master 或 `etcd` 角色节点上的服务运行；`stacked`：作为 kubeadm 的静态 Pod 在 master 上运行',
     },
     mutability: 'never',
     form: {
       label: { en: 'etcd topology', zh: 'etcd 运行方式' },
       choiceLabels: {
-        external: { en: 'systemd service on the masters', zh: '主机上的服务' },
+        external: { en: 'systemd service on the hosts', zh: '主机上的服务' },
         stacked: { en: 'stacked (kubeadm static pod)', zh: 'kubeadm 的静态 Pod' },
       },
       draftField: 'etcd',

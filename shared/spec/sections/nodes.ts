@@ -20,7 +20,7 @@ export const taint = z.strictObject({
   }),
 });
 
-export const role = z.enum(['master', 'worker']);
+export const role = z.enum(['master', 'worker', 'etcd']);
 export type Role = z.infer<typeof role>;
 
 export const nodeSpec = z.strictObject({
@@ -46,7 +46,10 @@ export const nodeSpec = z.strictObject({
     },
   }),
   roles: setting(z.array(role, withFormat('list')).min(1, withFormat('filledList')), {
-    about: { en: 'the node’s roles; a master can also be a worker', zh: '节点的角色；master 可以同时是 worker' },
+    about: {
+      en: 'the node’s roles, in any combination. If no node has `etcd`, the masters run it: [etcd hosts](reference/etcd-hosts.md)',
+      zh: '节点的角色，可任意组合。没有节点具有 `etcd` 角色时，etcd 运行在 master 上，见 [独立的 etcd 主机](reference/etcd-hosts.zh-CN.md)',
+    },
   }),
   labels: setting(z.record(labelKey, labelValue, withFormat('map')).default({}), {
     about: { en: 'Kubernetes node labels', zh: 'Kubernetes 标签' },

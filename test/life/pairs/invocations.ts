@@ -115,6 +115,7 @@ export const invocationsByOperation: Readonly<Record<Exclude<RunOperation, 'app'
     { name: 'replace-master', prepare: async (trial) => ({ args: await trial.replace(chooseVictim(trial)), isLasting: true }) },
   ],
   move: [{ name: 'relocate', prepare: relocate, stopsAt: ['recover-etcd'] }],
+  'move-etcd': [{ name: 'move-etcd', prepare: ({ site }) => ['etcd', 'move', '-b', site.bundles.deployed] }],
   'move-nodes': [{ name: 'move-master', prepare: moveMaster }],
   'node-maintenance': [
     { name: 'drain', adopted: 'too', prepare: ({ site }) => ['node', 'drain', site.worker] },

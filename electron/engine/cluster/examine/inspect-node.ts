@@ -234,7 +234,7 @@ function parseExpiry(pem: string): number {
 function selectFollowUps(examined: inspection.ExaminedNode): { readonly files: string[]; readonly logs: string[] } {
   const { spec, node, view, tracked, inspection: inspected } = examined;
   const isEtcdMemberHealthy =
-    !node.master ||
+    !node.etcd ||
     (isServing(view.etcd) &&
       (view.etcd?.members?.length ?? 0) > 1 &&
       (inspected.files.get(inspection.etcdDatabase(node))?.size ?? 0) > 0);
@@ -247,7 +247,7 @@ function selectFollowUps(examined: inspection.ExaminedNode): { readonly files: s
   const logs = [
     ...[...inspected.units].flatMap(([unit, status]) => (inspection.isFailing(status) ? [unit] : [])),
     ...tracked.staticPods.filter((pod) => !inspected.running.has(pod)),
-    ...(node.master && !isServing(view.etcd) ? [etcdUnitOrPod(spec, node.layout)] : []),
+    ...(node.etcd && !isServing(view.etcd) ? [etcdUnitOrPod(spec, node.layout)] : []),
   ];
   return { files: [...new Set(files)], logs: [...new Set(logs)] };
 }

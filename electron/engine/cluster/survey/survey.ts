@@ -29,11 +29,11 @@ export const buildSpecFactsQuery = (spec: Pick<SpecHosts, 'endpoint' | 'nodes' |
 
 /** The part of a query that differs from node to node. */
 export function buildNodeFactsQuery(
-  spec: Pick<SpecHosts, 'access' | 'storage'>,
+  spec: Pick<SpecHosts, 'access' | 'storage' | 'nodes'>,
   nodeSpec: NodeSpec,
 ): Pick<FactsQuery, 'accounts' | 'disk' | 'nameservers'> {
-  const { access, master, storage } = resolveNode(spec, nodeSpec);
-  return { accounts: [...new Set([access.user, 'root'])], nameservers: true, ...(master && { disk: storage.etcd }) };
+  const { access, etcd, storage } = resolveNode(spec, nodeSpec);
+  return { accounts: [...new Set([access.user, 'root'])], nameservers: true, ...(etcd && { disk: storage.etcd }) };
 }
 
 /** Probes the connected hosts (the fleet), read-only and in one round trip each. Returns their facts by node name. */

@@ -113,6 +113,7 @@ export async function buildFaultCommands(
       return dropVip();
     case 'master-network':
     case 'backend-network':
+    case 'etcd-network':
     case 'worker-network':
       return [
         ...(await dropVip()),

@@ -55,13 +55,14 @@ import { prepareCaExtension } from './extend-cas.ts';
 import { expectMovedKeys, explainHostKey, moveHostKeys } from './host-keys.ts';
 import { findUnmanagedNodes, searchOldAddresses } from './search.ts';
 import { saveMovedSpec, updateExports } from './workspace.ts';
+import { etcdNodes, isControlPlane } from '../../../../shared/spec/roles.ts';
 
 /** The record of a cluster that can be moved. @throws {ProblemError} `move.unsupported` */
 export async function readMovableRecord({ dir }: Workspace): Promise<ClusterRecord> {
   const record = await readRecord(dir);
   if (!isDeployed(record)) throw new ProblemError(problem('move.unsupported', { reason: 'no-record' }));
   // its etcd member may or may not be in the others' data
-  const joining = record.nodes.filter(({ master, joined }) => master && !joined);
+  const joining = record.nodes.filter((node) => isControlPlane(node) && !node.joined);
   throwAll(joining.map(({ name: host }) => problem('move.unsupported', { reason: 'joining-master' }, { host })));
   return record;
 }
@@ -219,11 +220,11 @@ function checkConnections(
   failures: readonly Problem[],
   { hosts, skipUnreachable }: MoveRequest,
 ): Problem[] {
-  const isMaster = ({ host = '' }: Problem) => identityOf(record, host)?.master === true;
+  const isMaster = ({ host = '' }: Problem) => identityOf(record, host)?.etcd === true;
   const unreachable = failures.filter(({ code }) => code === 'ssh.unreachable');
   const workers = skipUnreachable ? [] : unreachable.filter((cause) => !isMaster(cause));
   const masters = unreachable.filter(isMaster);
-  const skipsMasters = skipUnreachable === true && masters.length < record.nodes.filter(({ master }) => master).length;
+  const skipsMasters = skipUnreachable === true && masters.length < etcdNodes(record).length;
   return [
     ...failures.filter((cause) => !unreachable.includes(cause)).map((cause) => explainHostKey(cause, hosts)),
     ...(skipsMasters ? [] : masters).flatMap((cause) => [cause, problem('move.master-missing', {}, { host: cause.host })]),

@@ -27,6 +27,7 @@ import { hasChangedHosts } from '../../workspace/record.ts';
 import type { Workspace } from '../../workspace/workspace.ts';
 import { runQueries } from '../cluster-operation.ts';
 import { expectMovedKeys } from './host-keys.ts';
+import { onlyControlPlane, isControlPlane } from '../../../../shared/spec/roles.ts';
 
 type Endpoint = ClusterSpec['endpoint'];
 
@@ -43,11 +44,11 @@ export function isClusterRunning(
   options: ConnectOptions,
   signal: AbortSignal,
 ): Promise<boolean> {
-  const masters = { ...spec, nodes: spec.nodes.filter(({ roles }) => roles.includes('master')) };
+  const masters = onlyControlPlane(spec);
   return withFleet(masters, { ...options, hostKeys: expectMovedKeys(options.hostKeys, hosts) }, signal, async (fleet) => {
     const { observed } = await observeCluster(masters, fleet, signal);
     // a rolling move has at most one master pending, or writes another marker
-    const pending = listUnmovedNodes(record).filter(({ master }) => master);
+    const pending = listUnmovedNodes(record).filter(isControlPlane);
     const members = masters.nodes.filter((node) => !isLeftBehind(record, node));
     const queries = pending.length === members.length ? pending.map(markerQuery) : [];
     const answerTo = await runQueries(queries, fleet, signal);

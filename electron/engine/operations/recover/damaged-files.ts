@@ -13,6 +13,7 @@ import { readRecord, saveRecord } from '../../workspace/record.ts';
 import { readStoredSpec } from '../../workspace/stored-spec.ts';
 import type { Workspace } from '../../workspace/workspace.ts';
 import { formatSpecYaml } from './recover.ts';
+import { onlyControlPlane } from '../../../../shared/spec/roles.ts';
 
 /** The content may be a mistyped edit, which its author wants to see again. */
 async function keepDamaged({ dir }: Workspace, name: string): Promise<void> {
@@ -43,7 +44,7 @@ export async function replaceDamagedRecord(
 ): Promise<'masters' | 'backup' | undefined> {
   if ((await findDamage(readRecord(workspace.dir))) === undefined) return undefined;
   const { uid } = workspace.cluster;
-  const masters = spec.nodes.filter(({ roles }) => roles.includes('master')).map(({ name }) => name);
+  const masters = onlyControlPlane(spec).nodes.map(({ name }) => name);
   const replicated = await withFleet(spec, connectOptions, signal, async (fleet): Promise<ClusterRecord | undefined> => {
     const newest = findNewestReplica(await readReplicas(uid, masters, fleet, signal))?.record();
     if (newest === undefined) throwAll(fleet.unreachable.filter(({ host = '' }) => masters.includes(host)));

@@ -31,7 +31,7 @@ import { unfinishedCaChange } from '../../../../shared/cluster/certificates/ca-c
 import { isRotationKey } from '../../workspace/ca-change.ts';
 import { recordsDiffer, nextGeneration, unknownGenerations } from '../../../../shared/cluster/generation.ts';
 import type { NodeIdentity } from '../../../../shared/model/identity.ts';
-import { recordedMasterNames, findNewestReplica, type LoadedReplica, readReplicas } from '../../cluster/replicas.ts';
+import { listReplicaHosts, findNewestReplica, type LoadedReplica, readReplicas } from '../../cluster/replicas.ts';
 import { currentUser } from '../../hosts/connection-context.ts';
 import { newRunId } from '../../workspace/run-id.ts';
 
@@ -82,7 +82,7 @@ export async function recover(
     const observedRecord = rebuildRecord(uid, observation, spec);
     const record = mergeReplicatedRecord(
       observedRecord,
-      await readReplicas(uid, recordedMasterNames(observedRecord), fleet, signal),
+      await readReplicas(uid, listReplicaHosts(observedRecord), fleet, signal),
     );
     const knownState = { record, scope: existingClusterScope, first: pickMasterToQuery(observation.observed, record) };
     const site = assembleSite(record.spec, uid, observation.facts, noBundle.manifest, knownState);

@@ -21,7 +21,7 @@ import { withCurrentAccess, withoutLogins } from '../../../../shared/spec/with-a
 import { noBundle } from '../../bundle/no-bundle.ts';
 import { type Observation, observeCluster } from '../../cluster/observe.ts';
 import { buildNodeIdentity, nodeAddressOf, findNodeObject, loadOrDeriveRecord } from '../../cluster/record.ts';
-import { recordedMasterNames, findNewestReplica, type LoadedReplica, readReplicas } from '../../cluster/replicas.ts';
+import { listReplicaHosts, findNewestReplica, type LoadedReplica, readReplicas } from '../../cluster/replicas.ts';
 import { type Fleet, type ConnectOptions, withFleet } from '../../hosts/fleet.ts';
 import { latestDeployRequest } from '../../workspace/journal/run-request.ts';
 import { deleteNodeCredentials, loadClusterPki, readCertificateFiles } from '../../cluster/material/cluster-material.ts';
@@ -41,6 +41,7 @@ import { unlessDamaged } from '../../util/durable-file.ts';
 import { replaceDamagedRecord } from './damaged-files.ts';
 import { keyPairId } from './infer-ca-change.ts';
 import { formatSpecYaml } from './recover.ts';
+import { onlyControlPlane, hasEtcdRole } from '../../../../shared/spec/roles.ts';
 
 export interface SyncOptions {
   readonly workspace: Workspace;
@@ -122,18 +123,21 @@ export async function syncWorkspace(
   });
 }
 
-const masterNames = ({ nodes }: ClusterSpec): string[] =>
-  nodes.filter(({ roles }) => roles.includes('master')).map(({ name }) => name);
+const masterNames = (spec: ClusterSpec): string[] => onlyControlPlane(spec).nodes.map(({ name }) => name);
 
 /** The record's spec plus the nodes whose join has begun, so that the next apply finishes their join. */
 function specWithJoiningNodes({ spec, nodes }: ClusterRecord, currentSpec: ClusterSpec): ClusterSpec {
   const specNodes = nodes
     .filter(({ name }) => !spec.nodes.some((specNode) => specNode.name === name))
-    .map(({ name, nodeAddress, master }) => {
+    .map(({ name, nodeAddress, master, etcd }) => {
       const currentSpecNode = currentSpec.nodes.find(
         (specNode) => specNode.name === name && nodeAddressOf(specNode) === nodeAddress,
       );
-      return currentSpecNode ?? nodeSpec.parse({ name, address: nodeAddress, roles: [master ? 'master' : 'worker'] });
+      const roles = [
+        ...(master ? ['master'] : etcd ? [] : ['worker']),
+        ...(etcd && (!master || hasEtcdRole(spec)) ? ['etcd'] : []),
+      ];
+      return currentSpecNode ?? nodeSpec.parse({ name, address: nodeAddress, roles });
     });
   return { ...spec, nodes: [...spec.nodes, ...specNodes] };
 }
@@ -198,8 +202,8 @@ async function importMasterPki(
 ): Promise<void> {
   const memberFacts = new Map([...facts].filter(([, { cluster }]) => cluster === workspace.cluster.uid));
   const spec = { ...record.spec, nodes: record.spec.nodes.filter(({ name }) => identityOf(record, name)) };
-  if (!recordedMasterNames(record).some((name) => memberFacts.has(name)))
-    throw new ProblemError(problem('recover.no-cluster', { hosts: recordedMasterNames(record) }));
+  if (!listReplicaHosts(record).some((name) => memberFacts.has(name)))
+    throw new ProblemError(problem('recover.no-cluster', { hosts: listReplicaHosts(record) }));
   const site = assembleSite(spec, workspace.cluster.uid, record.stage === 'preparing' ? facts : memberFacts, noBundle.manifest, {
     record,
   });

@@ -72,8 +72,7 @@ export const prepareRenewal: Prepare<RequestOf<'renew'>> = async (
   const { health } = await checkCluster(workspace, appliedSpec, fleet, signal, found);
   stage('plan');
   const pki = isIssued ? storedPki : await reissueLeafCertificates(storedPki, site.spec, leaves, now, signal);
-  const masters = inUpdateOrder(site.spec, found.observation.observed, site.masters);
-  const plan = planRenewal({ ...site, masters }, renewal, strategy);
+  const plan = planRenewal(site, renewal, strategy, inUpdateOrder(site.spec, found.observation.observed, site.nodes));
   const contextOf = createContextFactory({ fleet, bundle: noBundle }, site.cluster, { pki: () => pki });
   stage('compare');
   const diffs = await diffPlan(plan, contextOf, signal);

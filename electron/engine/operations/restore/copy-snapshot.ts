@@ -27,7 +27,7 @@ export const copyNewestSnapshot =
   async ({ path, masters }, { node, signal, emit }) => {
     const { directory, snapshot, result, keep } = recoveryPaths(requestedAt);
     const members = masters.flatMap((name) => nodes.get(name) ?? []);
-    const allMasters = recorded.flatMap(({ name, master }) => (master ? [name] : []));
+    const allMasters = recorded.flatMap(({ name, etcd }) => (etcd ? [name] : []));
     const readResult = async (member: Node) => {
       const [content, [marker]] = await member.request([read(result, maxResultBytes), statPaths([keep])], signal);
       const text = content?.toString('utf8') ?? '';

@@ -5,7 +5,7 @@ import { chooseSurvivor } from '../../../../shared/operations/restore/survivors.
 import { localCommandLine } from '../../../../shared/model/text/shell-quoting.ts';
 import type { Finding } from '../../../../shared/preflight/check.ts';
 import { type Problem, problem, ProblemError } from '../../../../shared/problems/problem.ts';
-import { recordedMasterNames } from '../../cluster/replicas.ts';
+import { listReplicaHosts } from '../../cluster/replicas.ts';
 import { listBackups, readBackupEntry } from '../../workspace/backups/backups.ts';
 import { latestDeployRequest } from '../../workspace/journal/run-request.ts';
 import type { Workspace } from '../../workspace/workspace.ts';
@@ -27,7 +27,7 @@ export const prepareRestore: Prepare<RestoreRequest> = async (request, context, 
     chooseSurvivor(masters, data, known),
   );
   // a minority that returns is rebuilt by a repair, and need not be replaced
-  const mustReplace = 2 * excluded.length >= recordedMasterNames(recordTransition.atBegin).length;
+  const mustReplace = 2 * excluded.length >= listReplicaHosts(recordTransition.atBegin).length;
   return {
     ...prepared,
     deployment: {

@@ -9,6 +9,7 @@ import { buildSnapshot } from './snapshot.ts';
 import { compact, disarm } from './space.ts';
 import { findHandshakeError } from './tls.ts';
 import { type Call, type Program, simulateDelay } from '../program/program.ts';
+import { findLoopbackMember } from './balancer.ts';
 
 /** An etcdctl command after it has connected to a member. */
 export type MemberCommand = (call: Call, local: RunningMember) => number | Promise<number>;
@@ -127,7 +128,7 @@ export const findOption = (argv: readonly string[], name: string): string | unde
 /** The machine at `--endpoints`, or else the local one. */
 function findTargetMachine({ argv, machine, cluster }: Call): Machine | undefined {
   const address = readEndpointHost(argv);
-  return address.startsWith('127.') ? machine : cluster.findByAddress(address);
+  return address.startsWith('127.') ? findLoopbackMember(cluster, machine) : cluster.findByAddress(address);
 }
 
 const readEndpointHost = (argv: readonly string[]): string =>

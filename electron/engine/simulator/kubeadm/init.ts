@@ -28,7 +28,7 @@ export async function init(call: Call, documents: InitDocuments, ignored: readon
   const dataDir = stackedEtcdDataDir(config.etcd);
   print(`[init] Using Kubernetes version: ${version}\n`);
   runPreflight(call, { kind: 'init', controlPlane: true, dataDir }, listIgnoredChecks(ignored, nodeRegistration), version);
-  if (dataDir === undefined && !findServingEtcd(cluster, machine))
+  if (dataDir === undefined && !ignored.includes('externaletcdversion') && !findServingEtcd(cluster, machine))
     throw new KubeadmError(
       'error execution phase preflight: [ERROR ExternalEtcdVersion]: Get "https://127.0.0.1:2379/version": dial tcp 127.0.0.1:2379: connect: connection refused',
     );

@@ -8,6 +8,7 @@ import { findServingEtcd } from '../etcd/members.ts';
 import { findHandshakeError, loadMemberTls } from '../etcd/tls.ts';
 import type { Container, Machine } from '../machine/machine.ts';
 import { publishClientCas } from './published-cas.ts';
+import { findLoopbackMember } from '../etcd/balancer.ts';
 
 /** The namespaces that an API server creates if its etcd has none. */
 const systemNamespaces = ['default', 'kube-system', 'kube-public', 'kube-node-lease'];
@@ -19,8 +20,9 @@ const etcdClient = `${layout.kubernetesPki}/apiserver-etcd-client.crt`;
 export function findBackingEtcd(cluster: PracticeCluster, machine: Machine): Etcd | undefined {
   const container = findContainerOlderThan(machine, 'kube-apiserver', durations.apiServer);
   if (!container) return undefined;
-  const etcd = findServingEtcd(cluster, machine);
-  if (!etcd || !isConnectedToEtcd(machine, container)) return undefined;
+  const member = findLoopbackMember(cluster, machine);
+  const etcd = findServingEtcd(cluster, member);
+  if (!etcd || !isConnectedToEtcd(machine, member, container)) return undefined;
   for (const name of systemNamespaces)
     if (!etcd.store.object('Namespace', undefined, name)) {
       etcd.store.put({ apiVersion: 'v1', kind: 'Namespace', metadata: { name } }, cluster.clock.now());
@@ -31,9 +33,9 @@ export function findBackingEtcd(cluster: PracticeCluster, machine: Machine): Etc
 }
 
 /** An API server reads etcd's CA only when it starts. Its connection continues after a certificate has expired. */
-function isConnectedToEtcd(machine: Machine, { since, entered }: Container): boolean {
-  const { caPath, startedAt = 0 } = loadMemberTls(machine) ?? {};
-  const error = findHandshakeError(machine, {
+function isConnectedToEtcd(machine: Machine, member: Machine, { since, entered }: Container): boolean {
+  const { caPath, startedAt = 0 } = loadMemberTls(member) ?? {};
+  const error = findHandshakeError(member, {
     trusted: certificatesIn(readAtStart(machine, 'kube-apiserver', since, caPath)),
     certificate: readCertificates(machine, etcdClient),
     dials: '127.0.0.1',

@@ -5,6 +5,7 @@ import { hostLines } from '../../../templates/hosts.ts';
 import { sampleCluster } from '../../../templates/sample.fixture.ts';
 import { haproxyPod } from '../haproxy.ts';
 import { balancer, balancerConfiguration, readinessScript } from './balancer.ts';
+import { plainWorker } from '../../../spec/roles.ts';
 
 const golden = (name: string) => `golden/${name}.golden`;
 const { spec, nodes, masters } = sampleCluster({ endpoint: { kind: 'node-local', address: null } });
@@ -31,5 +32,5 @@ test('clients outside the cluster use the first master', () => {
 });
 
 test('the API port must be free on workers too, and is not opened to other hosts there', () => {
-  expect(listeningPorts('worker', spec)).toContainEqual({ protocol: 'tcp', port: 6443, component: 'haproxy' });
+  expect(listeningPorts(plainWorker, spec)).toContainEqual({ protocol: 'tcp', port: 6443, component: 'haproxy' });
 });

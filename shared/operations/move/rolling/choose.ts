@@ -6,18 +6,15 @@ import { type ClusterSpec, endpoint as endpointSchema } from '../../../spec/clus
 import { apiPort } from '../../../spec/resolve.ts';
 import { changesNodeAddress, type Targets } from '../targets.ts';
 import type { EndpointObstacle } from './problems.ts';
+import { hasSinglePoint, isControlPlane } from '../../../spec/roles.ts';
 
 type Endpoint = ClusterSpec['endpoint'];
 
-/** With fewer masters, etcd loses its quorum while one of them moves. */
-const minMasters = 3;
-
-/** Whether the targets are a rolling update: the endpoint alone, or workers and at most one master. */
+/** Whether the targets are a rolling update: the endpoint alone, or workers and at most one master or etcd host. */
 export function isRollingMove({ nodes }: Pick<ClusterRecord, 'nodes'>, { hosts, endpoint }: Targets): boolean {
   const moving = new Set(hosts.filter(changesNodeAddress).map(({ name }) => name));
   if (endpoint.from !== endpoint.to) return moving.size === 0;
-  const masters = nodes.filter(({ master }) => master);
-  return masters.filter(({ name }) => moving.has(name)).length <= (masters.length < minMasters ? 0 : 1);
+  return nodes.filter((node) => isControlPlane(node) && moving.has(node.name)).length <= (hasSinglePoint(nodes) ? 0 : 1);
 }
 
 export const isSameEndpoint = (one: Endpoint, other: Endpoint): boolean =>

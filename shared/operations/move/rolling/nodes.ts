@@ -18,7 +18,7 @@ import { etcdClientPki, etcdService } from '../../planner/etcd.ts';
 import { nodeFirewallResources } from '../../planner/firewall.ts';
 import { healthChecksAfter } from '../../planner/health-checks-after.ts';
 import { etcdQuorum, healthCheck, staticPods } from '../../planner/restart.ts';
-import { type NodeUpdate, rollingUpdate, uncordonAfterFailedDrain } from '../../planner/rolling-update.ts';
+import { type NodeUpdate, rollingUpdate, uncordonAfterFailedDrain, isControlPlaneServing } from '../../planner/rolling-update.ts';
 import type { StepDraft } from '../../planner/step.ts';
 import { systemAddresses } from '../../planner/system-addresses.ts';
 import type { HostQuery } from '../../queries.ts';
@@ -30,6 +30,7 @@ import { changesNodeAddress, recordWithIpv6, recordWithTargets, withTargets } fr
 import { describeChanges, listChangedLeaves, refusedPlan, type RollingPlan, siteWith, withPendingMove } from './plan.ts';
 import type { MoveNodesRequest } from './request.ts';
 import { nodeSteps } from './steps.ts';
+import { isControlPlane } from '../../../spec/roles.ts';
 
 /** Written once a node is stopped and has its new files. A resumed run does not stop such a node again. */
 const marker = `${barqueFiles.move}/files`;
@@ -56,7 +57,7 @@ export const moveNodes: Planner<MoveNodesRequest, RollingPlan> = {
   queries: (cluster, request) => {
     const moving = cluster.nodes.filter((node) => isMoving(request, node));
     return [
-      ...cluster.nodes.flatMap((node) => (node.master || moving.includes(node) ? nodeFileQueries(cluster, node) : [])),
+      ...cluster.nodes.flatMap((node) => (isControlPlane(node) || moving.includes(node) ? nodeFileQueries(cluster, node) : [])),
       ...cluster.workers.flatMap((node) => nodeFileQueries(cluster, node).filter(({ argv }) => argv[0] === 'ls')),
       ...moving.map(markerQuery),
       ...drainQueries(cluster.first, moving),
@@ -74,8 +75,10 @@ export const moveNodes: Planner<MoveNodesRequest, RollingPlan> = {
     const first = answeringMasters(cluster.observed).find((name) => !isMoving(request, { name })) ?? cluster.first.name;
     const site = siteWith(cluster, spec, record, first);
     // the master comes first: the others keep its old address as a VRRP peer until it has stopped
-    const nodes = [...site.masters, ...site.workers].filter((node) => isMoving(request, node));
-    const movesMaster = nodes.some(({ master }) => master);
+    const nodes = site.nodes
+      .filter((node) => isMoving(request, node))
+      .sort((a, b) => Number(isControlPlane(b)) - Number(isControlPlane(a)));
+    const movesMaster = nodes.some(isControlPlane);
     const network = checkNewNetwork(site, { isRunning: true });
     const obstacles = [...checkIdentities(site), ...network.refused, ...(movesMaster ? checkOtherMasters(cluster, request) : [])];
     if (obstacles.length > 0) return refusedPlan(site, obstacles);
@@ -128,9 +131,9 @@ export const moveNodes: Planner<MoveNodesRequest, RollingPlan> = {
       ...moves,
     ];
     const followUps = withBothAddresses.map(({ node, oldAddress: address }) =>
-      problem('move.remove-old-address', { address, role: node.master ? 'master' : 'worker' }, { host: node.name }),
+      problem('move.remove-old-address', { address, role: isControlPlane(node) ? 'master' : 'worker' }, { host: node.name }),
     );
-    const unfinished = withBothAddresses.flatMap(({ node }) => (node.master ? [node] : []));
+    const unfinished = withBothAddresses.flatMap(({ node }) => (isControlPlane(node) ? [node] : []));
     const missed = listStepsMissedByUnreachableNodes(site, movesMaster);
     return {
       site,
@@ -145,7 +148,7 @@ export const moveNodes: Planner<MoveNodesRequest, RollingPlan> = {
       notes: () => describeChanges(request),
       steps: [...steps, ...healthChecksAfter(site, steps)],
       cleanup: uncordonAfterFailedDrain(outline),
-      backup: moving.some(({ node, isRewritten }) => node.master && !isRewritten) ? 'if-possible' : 'none',
+      backup: moving.some(({ node, isRewritten }) => isControlPlane(node) && !isRewritten) ? 'if-possible' : 'none',
       recordAtStart: () => withPendingMove({ ...record, left: [...new Set([...(record.left ?? []), ...missed])] }, nodes, nodes),
       recordOnSuccess: (current) => withPendingMove(current, nodes, unfinished),
     };
@@ -154,10 +157,8 @@ export const moveNodes: Planner<MoveNodesRequest, RollingPlan> = {
 
 /** The other masters keep the quorum and the endpoint, and each must learn the new address. */
 function checkOtherMasters({ record, observed }: ObservedCluster, request: MoveNodesRequest): Problem[] {
-  const isHealthy = (name: string) =>
-    answeringMasters(observed).includes(name) && observed.hosts.some(({ host, etcd }) => host === name && isServing(etcd));
   return record.nodes
-    .filter((node) => node.master && !isMoving(request, node) && !isHealthy(node.name))
+    .filter((node) => isControlPlane(node) && !isMoving(request, node) && !isControlPlaneServing(observed, node))
     .map(({ name: host }) => problem('move.node-unavailable', { needs: 'masters' }, { host }));
 }
 
@@ -173,7 +174,7 @@ function inspectNode(cluster: ObservedCluster, request: MoveNodesRequest, node: 
   const oldAddress = request.hosts.find(({ name }) => name === node.name)?.from.nodeAddress ?? '';
   const hasOldAddress = node.facts.cards.some(({ addresses }) => addresses.some(({ address }) => address === oldAddress));
   const isRewritten = markerOutput === markerText(request, node);
-  const isUp = node.master
+  const isUp = node.etcd
     ? cluster.observed.hosts.some(({ host, etcd }) => host === node.name && isServing(etcd))
     : listKubeNodes(cluster).some(({ name, ready }) => name === node.hostname && ready);
   return { node, oldAddress, hasOldAddress, isRewritten, isInService: hasOldAddress && isUp && !isRewritten };
@@ -187,7 +188,7 @@ function listNewLeaves(site: Site, moving: readonly MovingNode[]): Leaf[] {
     nodeAddress: moving.find((one) => one.node === node)?.oldAddress ?? node.nodeAddress,
   }));
   const sourceAddresses = moving.flatMap(({ node, oldAddress, hasOldAddress }) =>
-    node.master && hasOldAddress ? [oldAddress] : [],
+    node.etcd && hasOldAddress ? [oldAddress] : [],
   );
   const etcd = { ...spec.etcd, extraSans: [...spec.etcd.extraSans, ...sourceAddresses] };
   return listChangedLeaves({ spec, nodes }, { spec: { ...spec, etcd }, nodes: site.nodes }).filter(({ on }) =>
@@ -195,7 +196,7 @@ function listNewLeaves(site: Site, moving: readonly MovingNode[]): Leaf[] {
   );
 }
 
-const hasExternalEtcd = ({ spec }: Site, { master }: SiteNode): boolean => master && spec.etcd.topology === 'external';
+const hasExternalEtcd = ({ spec }: Site, { etcd }: SiteNode): boolean => etcd && spec.etcd.topology === 'external';
 
 /** Takes a node out of service, and checks it afterwards. Containers have the node's address in their environment, so all stop. */
 function planStop(site: Site, request: MoveNodesRequest, moving: MovingNode | undefined): NodeUpdate {
@@ -203,7 +204,7 @@ function planStop(site: Site, request: MoveNodesRequest, moving: MovingNode | un
   const { node, isRewritten, isInService } = moving;
   const healthChecks = [
     healthCheck({ name: 'nodes-ready', nodes: healthCheckHosts([node]) }, 240),
-    ...(node.master ? [etcdQuorum(site, node, 120)] : []),
+    ...(node.etcd ? [etcdQuorum(site, node, 120)] : []),
   ];
   // a step without resources would be listed as still to do
   if (isRewritten) return { releasesVip: false, keepsPods: true, changes: [markerFile(request, node)], healthChecks };
@@ -213,7 +214,7 @@ function planStop(site: Site, request: MoveNodesRequest, moving: MovingNode | un
     keepsPods: !isInService,
     healthChecks,
     changes: [
-      ...(node.master && isInService ? [etcdQuorum(site, node, 60), healthCheck({ name: 'etcd-follower', pki }, 60)] : []),
+      ...(node.etcd && isInService ? [etcdQuorum(site, node, 60), healthCheck({ name: 'etcd-follower', pki }, 60)] : []),
       { kind: 'stopped', unit: node.layout.kubeletUnit },
       { kind: 'no-containers', but: [] },
       ...(hasExternalEtcd(site, node) ? [{ kind: 'stopped', unit: node.layout.etcdUnit } as const] : []),
@@ -259,7 +260,7 @@ function planRestart(
   ];
   const sequence: readonly (readonly [kind: StepKind, host: SiteNode, resources: readonly Resource[]])[] = [
     [lifecycle.moveNode, node, [...files, markerFile(request, node)]],
-    ...(node.master ? [[nodeSteps.updateMember, first, [member]] as const] : []),
+    ...(node.etcd ? [[nodeSteps.updateMember, first, [member]] as const] : []),
     [lifecycle.updateSystemAddresses, first, [stage('update')]],
     [nodeSteps.start, node, start],
     [lifecycle.awaitSystemPods, first, [stage('finish')]],

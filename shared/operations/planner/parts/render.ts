@@ -15,6 +15,7 @@ import { scheduledBackup } from '../scheduled-backup.ts';
 import type { StepDraft } from '../step.ts';
 import { nodeSshSteps } from '../trust.ts';
 import { kubeadmParts, partNames } from './kubeadm.ts';
+import { etcdBalancers } from '../etcd-balancer.ts';
 
 /** What a host gets once, before it joins. The health check has findings of its own for its name and its swap. */
 const isOnlyForNewHost = (resource: Resource): boolean =>
@@ -103,6 +104,7 @@ const listRenderers = ({ spec }: Site): Renderer[] => [
   [partNames.kubelet, fromSteps(onEachNode(kubernetes), { name: partNames.kubelet })],
   [core.images.title, fromSteps(images)],
   [partNames.etcd, etcdParts],
+  [core.etcdBalancer.title, fromSteps(etcdBalancers)],
   ['endpoint', fromSteps(endpoint)],
   ['kubeadm', kubeadmParts],
   // its MTU may be that of the node with the smallest

@@ -45,7 +45,7 @@ const components: readonly Component[] = [
 
 /**
  * Updates the control plane components that are due, and the certificates whose SANs have changed.
- * @param masters the existing masters, in update order
+ * @param masters the existing masters and etcd hosts, in update order
  */
 export function changeControlPlane(
   site: Site,
@@ -58,7 +58,11 @@ export function changeControlPlane(
   const dueComponents = (node: SiteNode) => components.filter(({ pod }) => findDue(due, pod, node));
   return rollingUpdate(
     site,
-    masters.filter((node) => reissued.length + dueComponents(node).length > 0 || findDue(due, partNames.etcd, node)),
+    masters.filter(
+      (node) =>
+        nodeCertificates(reissued, node, 'etcd', 'apiserver').length + dueComponents(node).length > 0 ||
+        findDue(due, partNames.etcd, node),
+    ),
     { phase: 'control-plane', kind: kinds.changeControlPlane, returnStep: renewal.returnMasterToService, needs },
     (node) => {
       const [changed, member] = [dueComponents(node), findDue(due, partNames.etcd, node)];
@@ -71,7 +75,7 @@ export function changeControlPlane(
       const changes = [
         ...(changed.length > 0 ? [patchDirectoryResource] : []),
         ...files,
-        ...(changesHardening(site) || changesEncryption(site) ? encryptionFiles(site) : []),
+        ...(node.master && (changesHardening(site) || changesEncryption(site)) ? encryptionFiles(site) : []),
         ...restartComponents(
           withTransitionalEncryption(site),
           node,

@@ -25,6 +25,7 @@ import {
   withRevisionOf,
 } from './kubeadm-manifests.ts';
 import { controlPlaneOf } from '../cluster-hosts.ts';
+import { etcdNodes } from '../../../spec/roles.ts';
 
 /** The kubeadm configuration for regenerating a stacked member's manifest in an existing cluster. */
 export function stackedEtcdDocuments(site: Site, node: SiteNode): FileResource & { readonly content: string } {
@@ -34,7 +35,7 @@ export function stackedEtcdDocuments(site: Site, node: SiteNode): FileResource &
   return { kind: 'file', path: etcdConfigPath, mode: 0o600, content: controlPlaneDocuments({ ...site, spec }, node) };
 }
 
-/** Applies the spec's flags to a master's etcd member. @param files those of its part */
+/** Applies the spec's flags to a node's etcd member. @param files those of its part */
 export function etcdFlags(site: Site, node: SiteNode, files?: readonly Resource[]): Resource[] {
   if (site.spec.etcd.topology === 'external') return [...(files ?? [etcdSettings(site, node)])];
   const documents = stackedEtcdDocuments(site, node);
@@ -61,11 +62,11 @@ export function changeQuota(
   due: readonly DuePart[],
   needs: readonly StepId[],
 ): StepDraft[] {
-  const { spec, masters, first } = site;
+  const { spec, first } = site;
   const controlPlane = controlPlaneOf(site);
   const updateSteps = etcdRollingUpdate(
     controlPlane,
-    masters,
+    etcdNodes(site),
     { kind: kinds.changeQuota, returnStep: kinds.returnEtcdToService, needs },
     (node) =>
       joining.has(node.name)

@@ -23,10 +23,17 @@ export function changeLabels(site: Site, nodes: readonly NamedNode[], needs: rea
   });
 }
 
-/** Sets the topology and instance type labels of new nodes through the API. They are never passed as kubelet flags. */
+/** The label that shows the role `etcd` in `kubectl get nodes`. A kubelet may not set it. */
+export const etcdRoleLabel = ({ roles }: Pick<NodeSpec, 'roles'>): Record<string, string> =>
+  roles.includes('etcd') ? { 'node-role.kubernetes.io/etcd': '' } : {};
+
+/** Sets the topology, instance type and role labels of new nodes through the API. They are never passed as kubelet flags. */
 export const topologyLabels = ({ nodes, first: firstMaster }: Site): StepDraft[] =>
   nodes.flatMap((node): StepDraft[] => {
-    const labels = Object.fromEntries(Object.entries(node.labels).filter(([label]) => isSetByKubelet(label)));
+    const labels = {
+      ...Object.fromEntries(Object.entries(node.labels).filter(([label]) => isSetByKubelet(label))),
+      ...etcdRoleLabel(node),
+    };
     if (Object.keys(labels).length === 0) return [];
     const noTaintsOrRemovals = { taints: [], unwanted: { labels: [], taints: [] } };
     return [

@@ -23,6 +23,7 @@ import { partNames } from '../parts/kubeadm.ts';
 import { changeLabels } from './labels.ts';
 import { systemWorkloads } from '../verify.ts';
 import { healthCheck } from '../restart.ts';
+import { isControlPlane } from '../../../spec/roles.ts';
 
 const restartsEndpoint = ({ step, restarts }: DuePart): boolean =>
   restarts && endpointChoices.some(({ steps }) => step !== undefined && steps.includes(step));
@@ -121,8 +122,8 @@ export function reconfigure(
     ...nextStage(
       changeControlPlane(
         site,
-        masters
-          .filter((node) => isExisting(node) && !brokenMasters.has(node.name))
+        nodes
+          .filter((node) => isControlPlane(node) && isExisting(node) && !brokenMasters.has(node.name))
           .sort((a, b) => Number(holdsVip(spec, a)) - Number(holdsVip(spec, b))),
         controlPlaneParts,
         previousStage,

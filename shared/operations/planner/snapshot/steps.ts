@@ -156,17 +156,13 @@ export function kubeSystemUid({
 }
 
 /**
- * Chooses the master to take the snapshot from, among those with the cluster's data: a follower, since it has the least load, and
+ * Chooses the member to take the snapshot from, among those with the cluster's data: a follower, since it has the least load, and
  * then the highest revision.
  */
-export function chooseSnapshotSource({
-  masters,
-  observed,
-  record,
-}: ObservedCluster): { node: SiteNode; size: number } | undefined {
+export function chooseSnapshotSource({ nodes, observed, record }: ObservedCluster): { node: SiteNode; size: number } | undefined {
   const [best] = listCurrentMembers(observed, record.seen)
     .flatMap(({ host, etcd }) => {
-      const node = masters.find(({ name }) => name === host);
+      const node = nodes.find(({ name }) => name === host);
       return node === undefined ? [] : [{ node, etcd }];
     })
     .sort((a, b) => sourceRank(b.etcd) - sourceRank(a.etcd) || Number(BigInt(b.etcd.revision) - BigInt(a.etcd.revision)));
