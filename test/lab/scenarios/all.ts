@@ -87,6 +87,7 @@ import { readme, selinux } from './vm/vm.ts';
 import { windows } from './windows/windows.ts';
 import { diagnostics } from './wizard/diagnostics.ts';
 import { wizard } from './wizard/wizard.ts';
+import { etcdHostScenarios } from './etcd-hosts.ts';
 
 const each = (...distinct: SharingScenario[]): Variants<SharingScenario>[] => distinct.map((one) => [one]);
 
@@ -145,6 +146,7 @@ export const forRelease: readonly SharingScenario[] = [
   ...released,
   ...convergeScenarios,
   releasedAdopted,
+  ...etcdHostScenarios,
   alertsAndVolumes,
   loginsAndIngress,
   siteAddOns,
