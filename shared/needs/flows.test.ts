@@ -13,8 +13,8 @@ test('masters accept API traffic from anywhere, and etcd and VRRP only from each
   expect(flows('master', buildTestSpec())).toEqual([
     ...flows('worker', buildTestSpec()),
     'tcp 6443 from anybody',
-    'tcp 2379 from masters',
-    'tcp 2380 from masters',
+    'tcp 2379 from masters, etcd',
+    'tcp 2380 from etcd',
     'vrrp  from masters',
   ]);
 });
