@@ -4,6 +4,7 @@ import { skippedItemCode, reasons, skippedKinds } from '../../shared/spec/import
 import type { ImportedHostList } from '../../shared/spec/import/rows.ts';
 import type { Language } from '../../shared/model/language.ts';
 import { formatTable } from './columns.ts';
+import { formatRoles } from '../../shared/spec/draft/row-roles.ts';
 
 const messages = {
   en: {
@@ -36,7 +37,7 @@ export function importSummary({ nodes, settings, assumed, skipped }: ImportedHos
         nodes.map(({ name, address, nodeAddressV6, roles }) => [
           name,
           [address, nodeAddressV6].filter(Boolean).join(', '),
-          roles === 'both' ? 'master, worker' : roles,
+          formatRoles(roles),
         ]),
       ),
     ),

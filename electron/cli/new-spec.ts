@@ -15,11 +15,13 @@ import type { Console } from './console.ts';
 import { warnIfEndOfLife } from './warnings.ts';
 import { importSummary } from './host-list.ts';
 import { defaultEndpointAddress } from '../../shared/spec/draft/document.ts';
+import { hasRole } from '../../shared/spec/draft/row-roles.ts';
 
 const messages = {
   en: {
     intro: 'Answer a few questions to create a spec file. Press Enter to accept the default in brackets.',
-    nodes: 'Enter the hosts, one per line: ADDRESS NAME ROLE, such as 10.0.0.11 m1 master. An empty line ends the list.',
+    nodes:
+      'Enter the hosts, one per line: ADDRESS NAME ROLE, such as 10.0.0.11 m1 master. Roles: master, worker, etcd. An empty line ends the list.',
     masters: 'No host has the master role, so these hosts will be the masters:',
     secrets: 'Passwords and keys in the list were not imported. You will be asked for them.',
     name: 'Cluster name',
@@ -34,7 +36,7 @@ const messages = {
   },
   zh: {
     intro: '回答几个问题后，配置会写入文件。直接回车即采用方括号中的值。',
-    nodes: '主机，每行一台：地址 名称 角色，例如 10.0.0.11 m1 master。以空行结束。',
+    nodes: '主机，每行一台：地址 名称 角色，例如 10.0.0.11 m1 master。角色：master、worker、etcd。以空行结束。',
     masters: '没有主机标明为 master，因此取前几台：',
     secrets: '列表中的密码与密钥未被保存，需要时会询问。',
     name: '集群名称',
@@ -158,25 +160,27 @@ async function readHostsFile(path: string, console: Console, signal: AbortSignal
   return draft;
 }
 
-/** Builds a draft from an imported list. If it names no master, the first three hosts (or the first one) become masters. */
+/** Builds a draft from an imported list. If it names no master, the first three workers (or the first one) become masters. */
 function buildDraft(imported: ImportedHostList, console: Console): Draft {
   const { nodes, access, bastion, settings, secrets } = imported;
   const msg = messages[console.language];
-  const promotedCount = nodes.some(({ roles }) => roles !== 'worker') ? 0 : nodes.length < 3 ? 1 : 3;
+  const workers = nodes.filter(({ roles }) => roles === 'worker');
+  const promotedRows = nodes.some((node) => hasRole(node, 'master')) ? [] : workers.slice(0, workers.length < 3 ? 1 : 3);
+  const promoted = new Set(promotedRows.map(({ name }) => name));
+  const isPromoted = ({ key }: NodeDraft) => promotedRows.some((row) => row.key === key);
   // the names that the import generated all say "worker"
   const generatedNames = new Set(
-    imported.assumed.flatMap(({ why: reason, nodes: names }) => (reason === 'name' && promotedCount > 0 ? names : [])),
+    imported.assumed.flatMap(({ why: reason, nodes: names }) => (reason === 'name' && promoted.size > 0 ? names : [])),
   );
   const finalNodes = withGeneratedNames(
-    nodes.map((node, i): NodeDraft => ({
+    nodes.map((node): NodeDraft => ({
       ...node,
-      ...(i < promotedCount && { roles: 'master' }),
+      ...(isPromoted(node) && { roles: 'master' }),
       ...(generatedNames.has(node.name) && { name: '' }),
     })),
   );
   const renamed = new Map(nodes.map(({ name }, i) => [name, finalNodes[i]?.name ?? name]));
   // a host that becomes a master is no longer reported as an assumed worker
-  const promoted = new Set(nodes.slice(0, promotedCount).map(({ name }) => name));
   const assumed = imported.assumed
     .map(({ why: reason, nodes: names }) => ({
       why: reason,
@@ -185,9 +189,9 @@ function buildDraft(imported: ImportedHostList, console: Console): Draft {
     .filter(({ nodes: names }) => names.length > 0);
   for (const line of importSummary({ ...imported, nodes: finalNodes, assumed }, console.language)) console.note(line);
   if (secrets.length > 0) console.note(msg.secrets);
-  if (promotedCount > 0 && nodes.length > 0) {
+  if (promoted.size > 0) {
     console.note(msg.masters);
-    console.note(formatTable(finalNodes.slice(0, promotedCount).map(({ name, address }) => [name, address])).trimEnd());
+    console.note(formatTable(finalNodes.filter(isPromoted).map(({ name, address }) => [name, address])).trimEnd());
   }
   return {
     ...applyImportedSettings(newDraft('prod'), settings),

@@ -42,13 +42,13 @@ const en = {
   },
   state: 'Connection',
   row: 'Row',
-  roles: { master: 'master', worker: 'worker', both: 'master, worker' },
   more: 'All columns',
   undo: 'Undo',
   redo: 'Redo',
   fill: 'Fill down',
   remove: 'Remove rows',
-  invalidRoles: (text: string) => `Not a role: ${text}. These nodes are unchanged. Valid roles: master, worker or both.`,
+  invalidRoles: (text: string) =>
+    `Not a role: ${text}. These nodes are unchanged. Valid roles: master, worker, etcd, or several with commas.`,
   newRow: 'Type or paste here: a name, an address such as 10.0.0.11 or 10.0.0.11-13, a role',
   find: 'Find a node',
   nextInvalid: (n: number) => `Next problem (${n})`,
@@ -73,12 +73,13 @@ const en = {
   importSubmit: (n: number) => (n === 0 ? 'Import the settings' : n === 1 ? 'Add 1 node' : `Add ${n} nodes`),
   importSecrets: (n: number) => (n === 1 ? '1 secret will be stored in the vault' : `${n} secrets will be stored in the vault`),
   importCluster: 'Also import the cluster settings',
-  quorum: (masters: number, tolerated: number) =>
+  quorum: (masters: number, tolerated: number, etcdHosts: number) =>
     masters === 0
       ? 'No master yet: assign the master role to 1, 3 or 5 nodes'
-      : `${masters} ${masters === 1 ? 'master' : 'masters'}: ${tolerated === 0 ? 'cannot tolerate a failure' : tolerated === 1 ? 'tolerates 1 failure' : `tolerates ${tolerated} failures`}`,
+      : `${masters} ${masters === 1 ? 'master' : 'masters'}${etcdHosts === 0 ? '' : `, ${etcdHosts} etcd ${etcdHosts === 1 ? 'member' : 'members'}`}: ${tolerated === 0 ? 'cannot tolerate a failure' : tolerated === 1 ? 'tolerates 1 failure' : `tolerates ${tolerated} failures`}`,
   // appended to `quorum` if the number of masters is even
   quorumEven: (masters: number) => `, the same fault tolerance as ${masters - 1}`,
+  evenMembers: (members: number) => `${members} etcd members: give the role etcd to 1, 3 or 5 nodes`,
   connect: 'Connect',
   connectAgain: 'Connect again',
   states: {
@@ -163,13 +164,12 @@ export const nodesMessages = dictionary({
     },
     state: '连接',
     row: '行',
-    roles: { master: 'master', worker: 'worker', both: 'master, worker' },
     more: '显示全部列',
     undo: '撤销',
     redo: '重做',
     fill: '向下填充',
     remove: '删除行',
-    invalidRoles: (text) => `无法识别的角色：${text}。这些节点的角色未改变；可填 master、worker 或两者。`,
+    invalidRoles: (text) => `无法识别的角色：${text}。这些节点的角色未改变；可填 master、worker、etcd，多个角色以逗号分隔。`,
     newRow: '在此输入或粘贴：名称、地址（如 10.0.0.11 或 10.0.0.11-13）、角色',
     find: '查找节点',
     nextInvalid: (n: number) => `下一个问题（${n}）`,
@@ -193,11 +193,12 @@ export const nodesMessages = dictionary({
     importSubmit: (n: number) => (n === 0 ? '采用集群设置' : `添加 ${n} 个节点`),
     importSecrets: (n: number) => `${n} 个密码或私钥将存入凭据库`,
     importCluster: '同时采用清单中的集群设置',
-    quorum: (masters: number, tolerated: number) =>
+    quorum: (masters: number, tolerated: number, etcdHosts: number) =>
       masters === 0
         ? '还没有 master：请选择 1、3 或 5 个节点'
-        : `${masters} 台 master：${tolerated === 0 ? '不能容忍故障' : `可容忍 ${tolerated} 台故障`}`,
+        : `${masters} 台 master${etcdHosts === 0 ? '' : `，${etcdHosts} 个 etcd 成员`}：${tolerated === 0 ? '不能容忍故障' : `可容忍 ${tolerated} 台故障`}`,
     quorumEven: (masters: number) => `，与 ${masters - 1} 台相同`,
+    evenMembers: (members: number) => `${members} 个 etcd 成员：请为 1、3 或 5 个节点指定 etcd 角色`,
     connect: '连接',
     connectAgain: '重新连接',
     states: { connecting: '正在连接', prompting: '等待确认', connected: '正在勘察', probed: '就绪', failed: '失败', never: '' },

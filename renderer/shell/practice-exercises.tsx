@@ -11,6 +11,7 @@ import { useLanguage, useMessages } from '../locales/language.tsx';
 import { goTo } from '../router/use-route.tsx';
 import { useOpenDialog, useCluster, useClusterStore } from '../store/use-cluster.tsx';
 import { useLiveStatus } from '../store/use-live-status.ts';
+import { hasRole } from '../../shared/spec/draft/row-roles.ts';
 
 type Hint = 'joinWillFail' | 'isPoweredOff' | 'isFull' | 'isDamaged';
 
@@ -25,7 +26,7 @@ export function PracticeExercises() {
   const { refresh } = useLiveStatus();
   // shown until the next run
   const [notice, setNotice] = useState<{ readonly hint: Hint; readonly node: string; readonly run: string | undefined }>();
-  const masters = nodes.filter(({ roles }) => roles !== 'worker');
+  const masters = nodes.filter((node) => hasRole(node, 'master'));
   const inject = useAction(async (engine, signal, row: NodeDraft | undefined, fault: PracticeFault | 'damage', hint: Hint) => {
     const hosts = await engine['practice.hosts']({ dir }, signal);
     const host = findPracticeHost(hosts, row);

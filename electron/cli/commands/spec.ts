@@ -8,6 +8,7 @@ import { warn, warnIfEndOfLife } from '../warnings.ts';
 import { exit } from '../exit.ts';
 import { jsonLine } from '../json-lines.ts';
 import type { Command } from './command.ts';
+import { hasEtcdRole, wantsMember } from '../../../shared/spec/roles.ts';
 
 /** `barque spec new`: prompts for the settings and writes a spec file. */
 export const specNew: Command = async ({ arguments: { operand: hostListFile }, console, signal }) => {
@@ -48,11 +49,15 @@ export const specCheck: Command = async ({ arguments: args, console }) => {
   // problems in the `merge` overrides are only warnings here: only apply knows whether a cluster already runs with them
   for (const mergeProblem of mergeProblems(spec)) warn(console, mergeProblem);
   const masters = spec.nodes.filter((n) => n.roles.includes('master')).length;
-  const workers = spec.nodes.length - masters;
+  const workers = spec.nodes.filter(({ roles }) => roles.includes('worker') && !roles.includes('master')).length;
+  const members = spec.nodes.filter((node) => wantsMember(spec, node)).length;
+  // only apply knows whether a member is added, or a running cluster has lost one
+  if (hasEtcdRole(spec) && members % 2 === 0) warn(console, problem('check.even-members', { members }));
+  const etcd = hasEtcdRole(spec) ? { en: `, ${pluralize(members, 'etcd member')}`, zh: `，etcd 成员 ${members} 个` } : undefined;
   const { name, kubernetes } = spec;
   const summary = {
-    en: `${file}: valid. Cluster ${name}: Kubernetes ${kubernetes.version}, ${pluralize(masters, 'master')}, ${pluralize(workers, 'worker')}.`,
-    zh: `${file}：配置无误。集群 ${name}：Kubernetes ${kubernetes.version}，master ${masters} 台，worker ${workers} 台。`,
+    en: `${file}: valid. Cluster ${name}: Kubernetes ${kubernetes.version}, ${pluralize(masters, 'master')}, ${pluralize(workers, 'worker')}${etcd?.en ?? ''}.`,
+    zh: `${file}：配置无误。集群 ${name}：Kubernetes ${kubernetes.version}，master ${masters} 台，worker ${workers} 台${etcd?.zh ?? ''}。`,
   };
   if (args.json) console.print(jsonLine({ type: 'spec', path: file, name, kubernetes: kubernetes.version, masters, workers }));
   else console.print(`${summary[console.language]}\n`);

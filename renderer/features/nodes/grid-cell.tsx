@@ -6,6 +6,7 @@ import { nodesMessages } from '../../locales/nodes.ts';
 import type { FieldProblems } from './field-problems.ts';
 import * as model from './grid-model.ts';
 import type { Cell } from './grid-model.ts';
+import { formatRoles } from '../../../shared/spec/draft/row-roles.ts';
 
 interface GridCellProps {
   readonly id: string;
@@ -45,7 +46,7 @@ export function GridCell({
   const first = problems?.[0];
   const missing = first?.code === 'spec.missing';
   const explanation = first && explainForUi(first, language);
-  const text = node && column === 'roles' ? messages.roles[node.roles] : model.cellText(node, column);
+  const text = node && column === 'roles' ? formatRoles(node.roles) : model.cellText(node, column);
   const state = `${active ? ' active' : ''}${isSelected ? ' chosen' : ''}${missing ? ' missing' : first ? ' wrong' : ''}`;
   return (
     <span

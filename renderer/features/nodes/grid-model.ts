@@ -9,6 +9,7 @@ import { validateCell } from '../../../shared/spec/import/table/cell.ts';
 import { findColumn } from '../../../shared/spec/import/table/columns.ts';
 import { withGeneratedNames } from '../../../shared/spec/import/rows.ts';
 import { readDelimited, detectSeparator } from '../../../shared/spec/import/table/delimited.ts';
+import { toSpecRoles } from '../../../shared/spec/draft/row-roles.ts';
 
 /** The columns of the node table, in order. The first `basicColumnCount` columns are always shown. */
 export const gridColumns = [
@@ -48,7 +49,7 @@ const columnAt = (column: number): GridColumn => gridColumns[column] ?? 'taints'
 
 /** The text of a cell, for copying and editing. */
 export const cellText = (node: NodeDraft | undefined, column: GridColumn): string =>
-  node === undefined ? '' : column === 'roles' && node.roles === 'both' ? 'master,worker' : node[column];
+  node === undefined ? '' : column === 'roles' ? toSpecRoles(node.roles).join(',') : node[column];
 
 /** A row with a new text in one cell. Invalid roles leave the roles unchanged. */
 function withText(node: NodeDraft, column: GridColumn, text: string): NodeDraft {

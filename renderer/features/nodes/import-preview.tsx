@@ -14,6 +14,7 @@ import { useLanguage, useMessages } from '../../locales/language.tsx';
 import { nodesMessages } from '../../locales/nodes.ts';
 import { commonMessages } from '../../locales/shared.ts';
 import { gridColumns } from './grid-model.ts';
+import { formatRoles } from '../../../shared/spec/draft/row-roles.ts';
 
 /** The maximum number of problems shown. */
 const maxProblems = 20;
@@ -111,7 +112,7 @@ function Nodes({ nodes }: { readonly nodes: readonly NodeDraft[] }) {
           {visibleRows.map((node) => (
             <tr key={node.key}>
               {columns.map((column) => (
-                <td key={column}>{column === 'roles' ? messages.roles[node.roles] : node[column]}</td>
+                <td key={column}>{column === 'roles' ? formatRoles(node.roles) : node[column]}</td>
               ))}
             </tr>
           ))}

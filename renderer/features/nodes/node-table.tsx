@@ -17,7 +17,7 @@ import { type ImportSource, ImportNodes } from './import-nodes.tsx';
 import { NodeGrid } from './node-grid.tsx';
 import type { NodeEdits } from './use-node-edits.ts';
 
-/** The node table with its toolbar, and how many master failures the cluster tolerates. */
+/** The node table with its toolbar, and how many failures the cluster tolerates. */
 export function NodeTable({
   edits,
   errors,
@@ -45,7 +45,7 @@ export function NodeTable({
   const [invalidRoles, setInvalidRoles] = useState<readonly string[]>([]);
   // a link may lead to a column that is not shown
   const isWide = wide || cursor.at.column >= basicColumnCount;
-  const { survives: toleratedFailures, ...quorum } = draftQuorum(draft);
+  const quorum = draftQuorum(draft);
   const add = ({ nodes: rows, access, bastion, settings }: ImportedHostList) => {
     change((previous) => [...previous, ...rows]);
     edit((current) => ({ ...applyImportedSettings(current, settings), ...(access && { access }), ...(bastion && { bastion }) }));
@@ -60,9 +60,11 @@ export function NodeTable({
           <FindNode nodes={nodes} errors={errors} cursor={cursor} move={move} />
           {/* for a deployed cluster, only the health check knows the quorum */}
           {nodes.length > 0 && draft.purpose !== 'survey' && !isDeployed && (
-            <span className={`chip ${quorum.warning ? 'warn' : 'ok'}`} role="status">
-              {messages.quorum(quorum.masters, toleratedFailures)}
-              {quorum.even && quorum.masters > 1 && messages.quorumEven(quorum.masters)}
+            <span className={`chip ${quorum.tone}`} role="status">
+              {quorum.tone === 'bad'
+                ? messages.evenMembers(quorum.members)
+                : messages.quorum(quorum.masters, quorum.survives, quorum.hasEtcdRole ? quorum.members : 0)}
+              {!quorum.hasEtcdRole && quorum.even && quorum.masters > 1 && messages.quorumEven(quorum.masters)}
             </span>
           )}
           <Checkbox size="xs" label={messages.more} checked={isWide} onChange={(event) => setWide(event.currentTarget.checked)} />

@@ -13,8 +13,7 @@ import { goTo } from '../../router/use-route.tsx';
 import { useClusterStore, useDraft } from '../../store/use-cluster.tsx';
 import { gridColumns, typeInto } from '../nodes/grid-model.ts';
 import { validateRows, HostFields } from './host-fields.tsx';
-
-const allRoles = ['worker', 'master', 'both'] as const;
+import { allRowRoles, formatRoles } from '../../../shared/spec/draft/row-roles.ts';
 
 /** Prompts for new hosts, adds them to the draft, and opens the review. */
 export function AddNodesDialog({ close }: { readonly close: () => void }) {
@@ -74,7 +73,7 @@ export function AddNodesDialog({ close }: { readonly close: () => void }) {
         <Select
           label={nodesLabels.columns.roles}
           value={roles}
-          data={allRoles.map((value) => ({ value, label: nodesLabels.roles[value] }))}
+          data={allRowRoles.map((value) => ({ value, label: formatRoles(value) }))}
           onChange={(value) => setRoles(value ?? 'worker')}
         />
       </div>

@@ -18,6 +18,7 @@ import { commonMessages } from '../../locales/shared.ts';
 import { nodesMessages } from '../../locales/nodes.ts';
 import { surveyPageMessages } from '../../locales/survey.ts';
 import type { Hosts, HostState } from '../../store/hosts.ts';
+import { formatRoles } from '../../../shared/spec/draft/row-roles.ts';
 
 /** The maximum number of mount points that are shown; the exported reports list all of them. */
 const maxDisks = 3;
@@ -69,13 +70,12 @@ export function HostTable({
 }
 
 function Row({ node, host, uid }: { readonly node: NodeDraft; readonly host: HostState | undefined; readonly uid: string }) {
-  const { roles } = useMessages(nodesMessages);
   return (
     <tr>
       <th scope="row">
         <span className="mono">{node.name}</span>
         <small>
-          <span className="mono">{node.address}</span> {roles[node.roles]}
+          <span className="mono">{node.address}</span> {formatRoles(node.roles)}
         </small>
       </th>
       {host?.state === 'probed' ? <FactCells facts={host.facts} uid={uid} /> : <NoFactsCell host={host} />}

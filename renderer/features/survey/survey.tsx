@@ -20,6 +20,7 @@ import { HostTable } from './host-table.tsx';
 import { NewestKubernetes } from './newest-kubernetes.tsx';
 import { SurveyFiles } from './survey-files.tsx';
 import { bundleStep } from '../../router/route.ts';
+import { hasRole } from '../../../shared/spec/draft/row-roles.ts';
 
 /**
  * The results of a survey (a read-only probe of hosts before a bundle is built): each host, possible conflicts, and the usable
@@ -109,7 +110,7 @@ export function Survey() {
       {probedCount > 0 && (
         <section className="problems" aria-label={messages.findings}>
           <h2>{messages.findings}</h2>
-          {!nodes.some(({ roles }) => roles !== 'worker') && <p className="quiet">{messages.noMaster}</p>}
+          {!nodes.some((node) => hasRole(node, 'master')) && <p className="quiet">{messages.noMaster}</p>}
           {survey.findings.length === 0 && <EmptyState title={messages.noFindings} lead={messages.noFindingsLead} />}
           {cards.map((card) => (
             <FindingCard

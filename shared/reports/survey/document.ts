@@ -8,6 +8,7 @@ import type { Language } from '../../model/language.ts';
 import { listExternalNics, listDataDisks, findPotentialConflicts, probedAt } from './host.ts';
 import { surveyMessages } from './messages.ts';
 import { markdownCell } from '../../model/text/markdown.ts';
+import { formatRoles } from '../../spec/draft/row-roles.ts';
 
 /** The facts of a host, or why there are none. Both are absent if it was not probed yet. */
 export interface ProbeResult {
@@ -62,7 +63,12 @@ function buildSheets(survey: SurveyData, language: Language): Sheet[] {
     {
       title: msg.hosts,
       head: [...msg.columns],
-      rows: nodes.map((node) => [node.name, node.address, msg.roles[node.roles], ...buildHostCells(node.name, survey, language)]),
+      rows: nodes.map((node) => [
+        node.name,
+        node.address,
+        formatRoles(node.roles),
+        ...buildHostCells(node.name, survey, language),
+      ]),
     },
     {
       title: msg.findings,

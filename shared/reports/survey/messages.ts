@@ -1,6 +1,5 @@
 import type { VersionBlocker } from '../../catalog/newest.ts';
 import type { Severity } from '../../preflight/check.ts';
-import type { NodeDraft } from '../../spec/draft/draft.ts';
 import type { Language } from '../../model/language.ts';
 import type { PotentialConflict } from './host.ts';
 
@@ -21,7 +20,6 @@ interface SurveyMessages {
   readonly hostChangesLabel: string;
   readonly noHostChanges: string;
   readonly columns: readonly string[];
-  readonly roles: Readonly<Record<NodeDraft['roles'], string>>;
   readonly disk: (path: string, type: string, freeGb: number, sizeGb: number) => string;
   readonly describeConflict: (conflict: PotentialConflict) => string;
   readonly notChecked: string;
@@ -75,7 +73,6 @@ export const surveyMessages: Readonly<Record<Language, SurveyMessages>> = {
       ],
       ...['NICs', 'Clock offset (s)', 'SELinux', 'Other software'],
     ],
-    roles: { master: 'master', worker: 'worker', both: 'master, worker' },
     disk: (path, type, free, size) => `${path} (${type}): ${free} of ${size} GB free`,
     describeConflict: (conflict) => {
       switch (conflict.what) {
@@ -127,7 +124,6 @@ export const surveyMessages: Readonly<Record<Language, SurveyMessages>> = {
       ...['名称', '地址', '角色', '主机名', '操作系统', '架构', '内核', 'cgroup', 'CPU 核数', '内存（GB）', '磁盘'],
       ...['网卡', '时钟偏差（秒）', 'SELinux', '主机上已有'],
     ],
-    roles: { master: 'master', worker: 'worker', both: 'master, worker' },
     disk: (path, type, free, size) => `${path}（${type}）：可用 ${free} / ${size} GB`,
     describeConflict: (conflict) => {
       switch (conflict.what) {

@@ -4,6 +4,7 @@ import { normalizeInput, normalizeCidr } from '../../spec/draft/normalize.ts';
 import { defaultNetworks } from '../../spec/cluster-spec.ts';
 import { type DrawnCluster, drawnEndpointHost, type DrawnState } from './cluster.ts';
 import { endpointHostTypeFor } from '../../spec/endpoint-hosts.ts';
+import { hasRole } from '../../spec/draft/row-roles.ts';
 
 /**
  * Builds the model of the topology diagram from the wizard's draft: nodes, endpoint hosts (dedicated load balancers) and CIDRs.
@@ -21,7 +22,7 @@ export function topologyFromDraft(draft: Draft, stateOf: (name: string) => Drawn
       name: node.name,
       address: normalizeInput(node.nodeAddress) || normalizeInput(node.address),
       ...(isDualStack && { addressV6: normalizeInput(node.nodeAddressV6 ?? '') }),
-      master: node.roles !== 'worker',
+      master: hasRole(node, 'master'),
       state: stateOf(node.name),
     })),
     endpointHosts: enteredEndpointHosts(endpoint).map((one) => drawnEndpointHost(endpointHostTypeFor(endpoint), one, 'planned')),

@@ -20,6 +20,7 @@ import {
 import { applicationYamlField, type ExtraDocuments, type FieldLocation, type FieldProblem } from './field-location.ts';
 import { buildAuthSpec, buildBecomeSpec, parentCaSecrets, registrySecrets, secretScopes } from './secret-names.ts';
 import { endpointHostsKey } from '../endpoint-hosts.ts';
+import { toSpecRoles } from './row-roles.ts';
 
 /** A draft (the wizard's form state) converted to a spec document, valid or not. */
 export interface DraftDocument {
@@ -145,7 +146,7 @@ function convertRow(node: NodeDraft): Row {
     ...text('nodeAddressV6', node.nodeAddressV6 ?? ''),
     ...text('interface', node.interface),
     ...text('hostname', node.hostname),
-    roles: node.roles === 'both' ? ['master', 'worker'] : [node.roles],
+    roles: toSpecRoles(node.roles),
     ...nested('labels', labels.value),
     ...(taints.value.length > 0 ? { taints: taints.value } : {}),
     ...(node.access && { access: buildAccess(node.access, secretScopes.node(node.key)) }),

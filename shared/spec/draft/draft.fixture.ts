@@ -2,6 +2,7 @@ import * as fc from 'fast-check';
 import { clusterSpec, type ClusterSpec } from '../cluster-spec.ts';
 import { validateSpec } from '../rules.ts';
 import type { AccessDraft, BastionDraft, Draft, NodeDraft } from './draft.ts';
+import { allRowRoles } from './row-roles.ts';
 
 const typed = fc.oneof(
   fc.constantFrom(
@@ -53,7 +54,7 @@ const node: fc.Arbitrary<NodeDraft> = fc.record(
     name: typed,
     address: typed,
     port: typed,
-    roles: fc.constantFrom('master', 'worker', 'both'),
+    roles: fc.constantFrom(...allRowRoles),
     nodeAddress: typed,
     nodeAddressV6: typed,
     interface: typed,

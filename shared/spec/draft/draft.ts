@@ -11,6 +11,7 @@ import { z } from 'zod';
 import { limits } from '../../model/limits.ts';
 import { digest, secretName } from '../../model/scalars.ts';
 import { formFields } from '../form-fields.ts';
+import { allRowRoles } from './row-roles.ts';
 
 // The schema of a draft: the wizard's unvalidated input. Drafts are stored, so the field names cannot change.
 
@@ -66,7 +67,7 @@ export const nodeDraft = z.strictObject({
   name: rawText,
   address: rawText,
   port: rawText,
-  roles: z.enum(['master', 'worker', 'both']),
+  roles: z.enum(allRowRoles),
   nodeAddress: rawText,
   /** Overrides the detected address. It is ignored without dual stack. */
   nodeAddressV6: rawText.optional(),
@@ -217,7 +218,7 @@ const generatedFields = Object.fromEntries(
 export const draft = z.strictObject({ ...explicitFields, ...generatedFields });
 export type Draft = z.infer<typeof draft>;
 
-/** `draft.json`. v2 adds hooks, Cilium and the add-ons' settings; v3 the settings with a safe default, and the applications' YAML. */
+/** `draft.json`. v2 adds hooks, Cilium and the add-ons' settings; v3 the settings with a safe default, the applications' YAML, and the role `etcd`. */
 export const draftFile = draft.extend({ schema: z.enum(['barque-draft/v1', 'barque-draft/v2', 'barque-draft/v3']) });
 
 /** No registry, with all fields empty. */

@@ -35,6 +35,7 @@ import {
 } from './draft.ts';
 import { withFormValues } from './form-values.ts';
 import { endpointHostsKey, listedEndpointHosts } from '../endpoint-hosts.ts';
+import { toRowRoles } from './row-roles.ts';
 
 /**
  * Converts a spec to a draft (the wizard's form values), which `draftToSpec` converts back to the same spec. Settings without a
@@ -154,13 +155,12 @@ function parentCaDraft(parent: ClusterSpec['certificates']['parent']): Pick<Draf
 }
 
 function nodeDraft(node: NodeSpec, key: string): NodeDraft {
-  const both = node.roles.includes('master') && node.roles.includes('worker');
   return {
     ...emptyNode(key),
     name: node.name,
     address: node.address,
     port: blankIfDefault(22, node.port),
-    roles: both ? 'both' : (node.roles[0] ?? 'worker'),
+    roles: toRowRoles(node.roles) ?? 'worker',
     nodeAddress: node.nodeAddress ?? '',
     ...(node.nodeAddressV6 !== undefined && { nodeAddressV6: node.nodeAddressV6 }),
     interface: node.interface ?? '',

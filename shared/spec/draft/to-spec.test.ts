@@ -237,7 +237,7 @@ describe('converting a spec to a draft', () => {
 });
 
 test.each([
-  [0, 0, false],
+  [0, 0, true],
   [1, 0, true],
   [2, 0, true],
   [3, 1, false],
@@ -247,7 +247,17 @@ test.each([
   const nodes = Array.from({ length: masters }, (_, i) => row(`k${i}`, { roles: i % 2 ? 'master' : 'both' }));
   const quorum = draftQuorum({ ...minimalDraft, nodes: [...nodes, row('w')] });
   expect(quorum).toMatchObject({ masters, survives });
-  expect(quorum.warning !== undefined).toBe(warned);
+  expect(quorum.tone).toBe(warned ? 'warn' : 'ok');
+});
+
+test.each([
+  [['master', 'master', 'etcd', 'etcd', 'etcd'], 3, 1, 'ok'],
+  [['master+etcd', 'both+etcd', 'worker+etcd'], 3, 1, 'ok'],
+  [['master', 'etcd', 'etcd', 'etcd'], 3, 0, 'warn'],
+  [['master', 'master', 'master', 'etcd', 'etcd'], 2, 0, 'bad'],
+] as const)('%j are %i members, and survive the loss of %i', (roles, members, survives, tone) => {
+  const nodes = roles.map((one, i) => row(`k${i}`, { roles: one }));
+  expect(draftQuorum({ nodes })).toMatchObject({ members, survives, tone });
 });
 
 describe('input normalisation', () => {

@@ -1,6 +1,6 @@
 import { dump } from 'js-yaml';
 import { clusterSpec, type ClusterSpec } from '../cluster-spec.ts';
-import { problem, type Problem } from '../../problems/problem.ts';
+import type { Problem } from '../../problems/problem.ts';
 import { explainIssues } from '../issues.ts';
 import { validateSpec } from '../rules.ts';
 import { isIpv6Family } from '../../model/ipv6.ts';
@@ -9,6 +9,7 @@ import { draftToDocument } from './document.ts';
 import type { Draft } from './draft.ts';
 import { locateField, type ExtraDocuments, type FieldLocation, type FieldProblem } from './field-location.ts';
 import { extractValidPart } from './valid-part.ts';
+import { hasRole } from './row-roles.ts';
 
 /** A spec and its text, which parses to the same spec; or all problems, including those of incomplete fields. */
 export type DraftSpec =
@@ -89,21 +90,28 @@ function formatSpec({ merge, ...document }: JsonObject): string {
   return dump(document, { ...options, flowLevel: 2 }) + (merge === undefined ? '' : dump({ merge }, options));
 }
 
-/** The number of masters, and the failures that etcd's quorum tolerates. */
+/** The numbers of masters and of etcd members, and the failures that the control plane tolerates. */
 export interface Quorum {
   readonly masters: number;
-  /** How many masters may fail at the same time. */
+  /** The nodes with the role `etcd`, or else the masters. */
+  readonly members: number;
+  readonly hasEtcdRole: boolean;
+  /** How many hosts may fail at the same time, leaving etcd's quorum and an API server. */
   readonly survives: number;
-  /** Whether one master fewer would survive as many failures. */
+  /** Whether one member fewer would survive as many failures. */
   readonly even: boolean;
-  readonly warning?: Problem;
+  /** `bad`: a deployment would be refused. */
+  readonly tone: 'ok' | 'warn' | 'bad';
 }
 
-/** Computes etcd's failure tolerance for the masters in the draft's node table. */
-export function draftQuorum(draft: Draft): Quorum {
-  const masters = draft.nodes.filter(({ roles }) => roles !== 'worker').length;
-  const survives = Math.max(0, Math.floor((masters - 1) / 2));
-  const even = masters % 2 === 0;
-  if (masters === 0 || (!even && survives > 0)) return { masters, survives, even };
-  return { masters, survives, even, warning: problem('check.quorum', { members: masters, survives }) };
+/** Computes the failure tolerance of the draft's node table, by the rules of the preflight check `quorum`. */
+export function draftQuorum({ nodes }: Pick<Draft, 'nodes'>): Quorum {
+  const masters = nodes.filter((node) => hasRole(node, 'master')).length;
+  const etcdHosts = nodes.filter((node) => hasRole(node, 'etcd')).length;
+  const hasEtcdRole = etcdHosts > 0;
+  const members = hasEtcdRole ? etcdHosts : masters;
+  const survives = Math.max(0, Math.min(Math.floor((members - 1) / 2), masters - 1));
+  const even = members % 2 === 0;
+  const tone = even && hasEtcdRole ? 'bad' : even || survives === 0 ? 'warn' : 'ok';
+  return { masters, members, hasEtcdRole, survives, even, tone };
 }

@@ -7,6 +7,7 @@ import {
   isControlNode,
   isMasterByName,
   isGenericGroup,
+  namesMasterOrWorker,
   toNodeRoles,
   isExplicitMaster,
   type HostRole,
@@ -80,7 +81,8 @@ export class Inventory {
   private isEveryNode(name: string, rolesByGroup: ReadonlyMap<string, ReadonlySet<HostRole>>): boolean {
     if (!isGenericGroup(name)) return false;
     const below = [...this.withDescendants(name)].filter((group) => group !== name);
-    return toNodeRoles(new Set(below.flatMap((group) => [...(rolesByGroup.get(group) ?? [])]))) === 'both';
+    const roles = new Set(below.flatMap((group) => [...(rolesByGroup.get(group) ?? [])]));
+    return roles.has('master') && roles.has('worker');
   }
 
   private get hasAgents(): boolean {
@@ -103,7 +105,7 @@ export class Inventory {
     for (const [name, groupRoles] of rolesByGroup) {
       const assigned = this.isEveryNode(name, rolesByGroup) ? new Set<HostRole>() : groupRoles;
       // if the only group is a generic one such as `nodes`, host names decide which hosts are masters
-      const isByName = hasMasterHostName && isGenericGroup(name) && toNodeRoles(assigned) !== undefined;
+      const isByName = hasMasterHostName && isGenericGroup(name) && namesMasterOrWorker(assigned);
       const members = this.membersOf(name);
       for (const host of members) {
         const hostRoles = isByName ? new Set<HostRole>([isMasterByName(host) ? 'master' : 'worker']) : assigned;
@@ -135,22 +137,19 @@ export interface ClassifiedHosts {
   readonly skipped: readonly SkippedItem[];
 }
 
-const nonNodeRoles = ['etcd', 'registry', 'vip', 'balancer', 'storage', 'deployer'] as const satisfies readonly (HostRole &
-  SkipReason)[];
+const nonNodeRoles = ['registry', 'vip', 'balancer', 'storage', 'deployer'] as const satisfies readonly (HostRole & SkipReason)[];
 
 /** Classifies hosts by their roles. If no host is a master or a worker, all hosts without another role are nodes. */
 export function classifyHosts(rolesByHost: ReadonlyMap<string, ReadonlySet<HostRole>>): ClassifiedHosts {
-  const areRolesKnown = [...rolesByHost.values()].some((assigned) => toNodeRoles(assigned) !== undefined);
+  const areRolesKnown = [...rolesByHost.values()].some(namesMasterOrWorker);
   const nodes = new Map<string, Roles | undefined>();
   const bastions: string[] = [];
   const skipped: SkippedItem[] = [];
   for (const [name, assigned] of rolesByHost) {
     const roles = toNodeRoles(assigned);
     const other = nonNodeRoles.find((role) => assigned.has(role));
-    if (roles !== undefined) {
-      nodes.set(name, roles);
-      if (assigned.has('etcd') && !assigned.has('master')) skipped.push(skippedItem('host', name, 'etcd'));
-    } else if (assigned.has('bastion')) bastions.push(name);
+    if (roles !== undefined) nodes.set(name, roles);
+    else if (assigned.has('bastion')) bastions.push(name);
     else if (other !== undefined) skipped.push(skippedItem('host', name, other));
     else if (areRolesKnown) skipped.push(skippedItem('host', name, 'no-role'));
     else nodes.set(name, undefined);

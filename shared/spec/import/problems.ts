@@ -78,13 +78,13 @@ export const importProblems = {
     en: (p) => ({
       what: 'Unknown role in the node list',
       found: `${at(p.at)}: ${p.found}`,
-      expected: 'master, worker, or both (master,worker)',
+      expected: 'master, worker, etcd, or several (master,worker)',
       remedies: ['Correct the role; until then the node is treated as a worker'],
     }),
     zh: (p) => ({
       what: '列表中有无法识别的角色',
       found: `${atZh(p.at)}：${p.found}`,
-      expected: 'master、worker，或两者（master,worker）',
+      expected: 'master、worker、etcd，或其中多个（master,worker）',
       remedies: ['请更正；在此之前该节点按 worker 处理'],
     }),
   }),

@@ -4,11 +4,15 @@ import { isMasterByName, parseHostRoles, parseNodeRoles } from './roles.ts';
 test.each([
   [
     'master',
-    'Master Node;Control Plane Node;k8s-master;master1;主控节点;管理节点;controlplane,etcd;Control Plane (Primary);主节点（master）;Node 1 (master);control-plane/etcd;M;控制平面',
+    'Master Node;Control Plane Node;k8s-master;master1;主控节点;管理节点;Control Plane (Primary);主节点（master）;Node 1 (master);M;控制平面',
   ],
   ['worker', 'Worker Node;node;agent;工作节点;计算节点;worker节点;w;<none>;从节点'],
   ['both', 'master,worker;master worker;管理+计算;controller+worker;control-plane & node;混合节点;single;all'],
-  [undefined, 'boss;oracle;etcd;harbor;'],
+  ['etcd', 'etcd;ETCD节点;etcd node;k8s-etcd;e'],
+  ['master+etcd', 'controlplane,etcd;control-plane/etcd;etcd master'],
+  ['worker+etcd', 'worker,etcd;node+etcd'],
+  ['both+etcd', 'master,worker,etcd;both+etcd'],
+  [undefined, 'boss;oracle;harbor;'],
 ])('parses table cells as the role %s', (roles, cells) => {
   expect(cells.split(';').map((cell) => [cell, parseNodeRoles(cell)])).toEqual(cells.split(';').map((cell) => [cell, roles]));
 });

@@ -1,7 +1,9 @@
 import { normalizeInput } from '../draft/normalize.ts';
 import type { Roles } from './found.ts';
+import { toRowRoles } from '../draft/row-roles.ts';
+import { role as nodeRole, type Role } from '../sections/nodes.ts';
 
-/** The roles that a host in a list may have. Only masters and workers become nodes. */
+/** The roles that a host in a list may have. The first three make it a node. */
 const allRoles = ['master', 'worker', 'etcd', 'bastion', 'registry', 'balancer', 'vip', 'deployer', 'storage'] as const;
 export type HostRole = (typeof allRoles)[number];
 
@@ -116,11 +118,14 @@ export const isGenericGroup = (group: string): boolean => !tokenize(group.toLowe
 
 /** Converts a host's roles to those of the node table; undefined if the host is not a node. */
 export const toNodeRoles = (roles: ReadonlySet<HostRole>): Roles | undefined =>
-  roles.has('master') ? (roles.has('worker') ? 'both' : 'master') : roles.has('worker') ? 'worker' : undefined;
+  toRowRoles(nodeRole.options.filter((role) => roles.has(role)));
+
+/** `etcd` alone says little: lists also name it among the software of a host. */
+export const namesMasterOrWorker = (roles: ReadonlySet<HostRole>): boolean => roles.has('master') || roles.has('worker');
 
 /** Parses a cell as the roles of a node, also from their initials; undefined if it contains an unknown word. */
 export function parseNodeRoles(input: string): Roles | undefined {
-  const letter = { m: 'master', w: 'worker', b: 'both' } as const;
+  const letter = { m: 'master', w: 'worker', b: 'both', e: 'etcd' } as const;
   const initial = Object.entries(letter).find(([short]) => short === normalizeInput(input).toLowerCase())?.[1];
   const roles = parseHostRoles(input);
   return initial ?? (roles && toNodeRoles(roles));
@@ -138,6 +143,12 @@ export const isMasterByName = (name: string): boolean => {
   return /master|control-?plane|(^|[-_])cp[-_]?\d/.test(shortName) && (parseHostRoles(shortName)?.has('master') ?? false);
 };
 
+/** Whether a host's own name says that it is an etcd host and nothing else, such as k8s-etcd-01. */
+export function isEtcdByName(name: string): boolean {
+  const roles = parseHostRoles(name.replace(/\..*/, '').replace(/[-_][a-z]\d*$/i, '-1'));
+  return roles?.size === 1 && roles.has('etcd');
+}
+
 /** Whether a role only says "control node", as guides call both a master and the machine that runs Ansible. */
 export const isControlNode = (role: string): boolean =>
   /^(?:(?:control(?:ler)?|manager)(?:[\s_-]?(?:node|host|machine))?|(?:控制|主控|管理)(?:节点|机|主机)?)$/i.test(
@@ -148,10 +159,10 @@ export const isControlNode = (role: string): boolean =>
 export const isExplicitMaster = (role: string): boolean => /master|control[\s_-]*plane|主节点/i.test(role);
 
 /** Infers from a host's name that it is not a node, and returns its role: `harbor`, `k8s-vip`. */
-export function nonNodeRoleByName(name: string): Exclude<HostRole, 'master' | 'worker'> | undefined {
+export function nonNodeRoleByName(name: string): Exclude<HostRole, Role> | undefined {
   // `apiserver.cluster.local` and `k8s-api` name the API endpoint, which may be one of the masters
   const shortName = (name.split('.')[0] ?? '').replace(/^(?:(?:k8s|kube)-?api(?:-?server)?|api-?server)$/i, 'lb');
   const roles = parseHostRoles(shortName);
-  if (roles === undefined || toNodeRoles(roles) !== undefined) return undefined;
-  return (['vip', 'balancer', 'registry', 'storage', 'etcd', 'deployer', 'bastion'] as const).find((role) => roles.has(role));
+  if (roles === undefined || namesMasterOrWorker(roles)) return undefined;
+  return (['vip', 'balancer', 'registry', 'storage', 'deployer', 'bastion'] as const).find((role) => roles.has(role));
 }

@@ -21,8 +21,9 @@ import {
   type ImportedSetting,
 } from './found.ts';
 import { uniqueSkipped, skippedItem, type SkippedItem, type SkipReason } from './skipped.ts';
-import { nonNodeRoleByName, isMasterByName } from './roles.ts';
+import { nonNodeRoleByName, isMasterByName, isEtcdByName } from './roles.ts';
 import { resolveImportedSettings } from './settings.ts';
+import { hasRole, toRowRoles, toSpecRoles } from '../draft/row-roles.ts';
 
 /** A secret from an imported list of nodes. It goes into the vault under this name, which the draft refers to. */
 export interface FoundSecret {
@@ -68,7 +69,7 @@ export function buildImport(kind: FileKind | undefined, found: ImportResult, exi
   const otherHosts = nodeHosts === found.hosts ? [] : others;
   const vips = otherHosts.filter((host) => nonNodeReason(host) === 'vip' && host.address);
   const capacity = Math.max(0, limits.nodes - existingRows.length);
-  const newHosts = nodeHosts.filter((host) => !isKnown(host));
+  const newHosts = withoutImpliedEtcd(nodeHosts, existingRows).filter((host) => !isKnown(host));
   const listed = newHosts.slice(0, capacity).map(splitNodeAddress);
   const hosts = inferRolesFromNames(listed).map(withoutIpv6);
   const keys = allocateRowKeys(existingRows, hosts.length);
@@ -210,13 +211,24 @@ function collectAssumptions(
   return [...all].map(([reason, nodes]) => ({ why: reason, nodes }));
 }
 
-/** If a list has no roles at all, hosts with a name like `master-1` become masters. */
+/** Other tools name etcd's hosts even if they are the masters. Without the role, a master that is added later gets a member too. */
+function withoutImpliedEtcd(hosts: readonly ImportedHost[], existingRows: readonly NodeDraft[]): readonly ImportedHost[] {
+  const areMasters = hosts.every((host) => hasRole(host, 'etcd') === hasRole(host, 'master'));
+  if (!areMasters || existingRows.some((row) => hasRole(row, 'etcd'))) return hosts;
+  return hosts.map((host) =>
+    host.roles ? { ...host, roles: toRowRoles(toSpecRoles(host.roles).filter((role) => role !== 'etcd')) } : host,
+  );
+}
+
+/** If a list has no roles at all, hosts with a name like `master-1` become masters, and those like `etcd-1` etcd hosts. */
 const inferRolesFromNames = (hosts: readonly ImportedHost[]): readonly ImportedHost[] =>
   hosts.some(({ roles }) => roles !== undefined)
     ? hosts
-    : hosts.map((host) =>
-        isMasterByName(host.name ?? host.hostname ?? '') ? { ...host, roles: 'master', assumed: 'role-from-name' } : host,
-      );
+    : hosts.map((host) => {
+        const name = host.name ?? host.hostname ?? '';
+        const roles = isMasterByName(name) ? 'master' : isEtcdByName(name) ? 'etcd' : undefined;
+        return roles ? { ...host, roles, assumed: 'role-from-name' } : host;
+      });
 
 const validateAddress = (address: string, at: string): Problem[] => (address === '' ? [] : validateCell('address', address, at));
 
@@ -281,9 +293,11 @@ function findNameSequence(rows: readonly NodeDraft[], roles: NodeDraft['roles'])
   const numbered = rows.filter((row) => row.roles === roles).map(({ name }) => /^(.*[a-z]-?)(\d{1,4})$/.exec(name));
   const [, prefix, number] = numbered.findLast((match) => match !== null) ?? [];
   return prefix === undefined || number === undefined
-    ? { prefix: roles === 'both' ? 'node' : roles, digits: 2, last: 0 }
+    ? { prefix: namePrefix(roles), digits: 2, last: 0 }
     : { prefix, digits: number.length, last: Number(number) };
 }
+
+const namePrefix = (roles: NodeDraft['roles']): string => (roles.startsWith('both') ? 'node' : roles.replace('+etcd', ''));
 
 const signature = (login: ImportedLogin): string =>
   JSON.stringify([login.user, login.password, login.key, login.keyFile, login.agent, login.become, login.becomePassword]);

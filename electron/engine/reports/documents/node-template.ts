@@ -29,10 +29,15 @@ const columnHelp: Readonly<Record<TemplateColumn, Readonly<Record<Language, Colu
   roles: {
     en: {
       title: 'Role',
-      description: 'master, worker, or both: master,worker. Three masters tolerate the loss of one',
+      description:
+        'master, worker, etcd, or several: master,worker. If no node has etcd, the masters run it; three tolerate the loss of one',
       example: 'master',
     },
-    zh: { title: '角色', description: 'master、worker，或两者：master,worker。三台 master 可容忍一台故障', example: 'master' },
+    zh: {
+      title: '角色',
+      description: 'master、worker、etcd，或其中多个：master,worker。没有 etcd 节点时由 master 运行 etcd；三台可容忍一台故障',
+      example: 'master',
+    },
   },
   user: {
     en: { title: 'User', description: 'The SSH user; defaults to the user that is set for all nodes', example: 'root' },

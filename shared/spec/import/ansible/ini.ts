@@ -48,7 +48,7 @@ function isTable(text: string): boolean {
   const groups = [...text.matchAll(/^[ \t]*\[([^\]\r\n]+)\]/gm)].map(([, group = '']) => parseNodeRoles(group));
   const addresses = [...text.matchAll(/^[ \t]*([\d.]+)(?=\s|$)/gm)].map(([, address]) => address);
   return (
-    groups.every((roles) => roles === 'master' || roles === 'worker') &&
+    groups.every((roles) => roles === 'master' || roles === 'worker' || roles === 'etcd') &&
     new Set(addresses).size === addresses.length &&
     /^[ \t]*[\d.]+(?:[ \t]+[^\s=#;]+){2,}[ \t]*$/m.test(text)
   );

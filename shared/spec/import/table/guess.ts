@@ -156,8 +156,8 @@ function guessColumns({ addresses, ipv6, before, after }: Parts, conventions: Co
   const words = [...before, ...after];
   const isUnassignedRole = (word: Word) => unassigned.has(word) && word.role !== undefined;
   const at = words.findIndex(isUnassignedRole);
-  // `master worker` spans two cells
-  const [role, ...more] = words.slice(at, at + 2).filter(isUnassignedRole);
+  // `master worker etcd` spans three cells
+  const [role, ...more] = words.slice(at, at + (words[at + 1]?.role === undefined ? 2 : 3)).filter(isUnassignedRole);
   assign('roles', role);
   if (role) cells.set('roles', { ...role, text: [role, ...more].map(({ text }) => text).join(' ') });
   more.forEach((word) => unassigned.delete(word));

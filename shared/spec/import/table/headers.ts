@@ -140,10 +140,11 @@ function areAddresses(rows: readonly Row[], column: number): boolean {
   return filled.filter(looksLikeAddress).length * 2 > filled.length;
 }
 
-/** Whether most cells of a column are roles, and at least one is more specific than `node`. */
+/** Whether most cells of a column are roles, and at least one is more specific than `node`. `etcd` may be software. */
 function areRoles(rows: readonly Row[], column: number): boolean {
   const filled = filledCells(rows, column);
-  return filled.some((cell) => !isGenericGroup(cell)) && filled.filter((cell) => parseNodeRoles(cell)).length * 2 > filled.length;
+  const isSpecific = (cell: string): boolean => !isGenericGroup(cell) && parseNodeRoles(cell) !== 'etcd';
+  return filled.some(isSpecific) && filled.filter((cell) => parseNodeRoles(cell)).length * 2 > filled.length;
 }
 
 /** Whether most cells of a column are host names rather than roles: `k8s-master`, `node1`. Roles repeat; names do not. */

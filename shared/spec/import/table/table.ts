@@ -12,6 +12,8 @@ import {
   parseNodeRoles,
   isExplicitMaster,
   type HostRole,
+  isEtcdByName,
+  namesMasterOrWorker,
 } from '../roles.ts';
 import { parseNodeIpv6 } from '../dual-stack.ts';
 import { isIpv6, looksLikeAddress, splitAddressCell, parseAddressList } from './address.ts';
@@ -21,6 +23,7 @@ import { createColumnGuesser } from './guess.ts';
 import { inferNonNodeRole, parseSettingRow, readVipColumn } from './non-node-rows.ts';
 import type { Cell, Row, MappedRow } from './row.ts';
 import { inferColumns, mapRowByHeader, findHeaderRow, findUnknownColumns, withoutComments } from './headers.ts';
+import { toSpecRoles } from '../../draft/row-roles.ts';
 
 /** A table with more columns is not a list of nodes. An export from vCenter has about a hundred. */
 const maxColumns = 128;
@@ -124,10 +127,19 @@ interface FoundRow {
 /** Classifies the rows as nodes, bastions and others. A row without a role is a node, and a master if its name says so. */
 function classifyRows(rows: readonly FoundRow[]): Omit<ImportResult, 'settings' | 'problems'> {
   const nameOf = ({ name, address }: ImportedHost): string => name ?? address ?? '';
-  const rolesByRow = rows.map(({ host, roles, role }) => roles ?? (role === undefined ? rolesByName(nameOf(host)) : undefined));
+  // in `master1 10.0.0.11 etcd` the word is what else the host runs, unless other rows state who is a master or a worker
+  const statesRoles = rows.some(({ roles }) => roles !== undefined && namesMasterOrWorker(roles));
+  const isUnstatedMaster = ({ host, roles }: FoundRow) =>
+    !statesRoles && roles?.has('etcd') === true && isMasterByName(nameOf(host));
+  const rolesByRow = rows.map((row) =>
+    isUnstatedMaster(row)
+      ? new Set<HostRole>(['master', 'etcd'])
+      : (row.roles ?? (row.role === undefined ? rolesByName(nameOf(row.host)) : undefined)),
+  );
   const hasMasters = rows.some(({ role = '' }) => isExplicitMaster(role));
-  const roleAssumption = ({ host, role }: FoundRow): ImportedHost['assumed'] => {
-    if (role === undefined) return 'role-from-name';
+  const roleAssumption = (row: FoundRow): ImportedHost['assumed'] => {
+    const { host, role } = row;
+    if (role === undefined || isUnstatedMaster(row)) return 'role-from-name';
     return hasMasters && isControlNode(role) && !isMasterByName(nameOf(host)) ? 'control-node' : undefined;
   };
   const byIndex = new Map(rolesByRow.flatMap((roles, i) => (roles === undefined ? [] : [[String(i), roles] as const])));
@@ -152,9 +164,10 @@ function classifyRows(rows: readonly FoundRow[]): Omit<ImportResult, 'settings' 
   };
 }
 
-/** The roles that a host's name stands for: `k8s-master01`, `cp1`, `k8s-node01`. */
+/** The roles that a host's name stands for: `k8s-master01`, `cp1`, `etcd1`, `k8s-node01`. */
 function rolesByName(name: string): ReadonlySet<HostRole> | undefined {
   if (isMasterByName(name)) return new Set(['master']);
+  if (isEtcdByName(name)) return new Set(['etcd']);
   return /(?<![a-z])(worker|agent)|k8s[_-]?node/i.test(name) && parseNodeRoles(name) === 'worker'
     ? new Set(['worker'])
     : undefined;
@@ -202,7 +215,7 @@ function readRow({ cells, unknown, remarks }: MappedRow, skipped: SkippedItem[],
 /** Parses the roles in a role cell, which may be abbreviated to their initials. */
 function rolesOfCell(cell: string): ReadonlySet<HostRole> | undefined {
   const roles = parseNodeRoles(cell);
-  return parseHostRoles(cell) ?? (roles && new Set(roles === 'both' ? (['master', 'worker'] as const) : [roles]));
+  return parseHostRoles(cell) ?? (roles && new Set(toSpecRoles(roles)));
 }
 
 /**
