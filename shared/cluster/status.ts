@@ -39,7 +39,7 @@ export const hostStatus = z.strictObject({
     .enum(['here', 'elsewhere', 'nowhere', 'unknown'])
     .describe('to this cluster, another one, or none; unknown if the host was not reached'),
   hostname: hostText().optional().describe('its name in Kubernetes; absent before it joins'),
-  roles: z.array(role).max(2).optional(),
+  roles: z.array(role).max(3).optional(),
   usage: z
     .strictObject({
       cpus: z.int().min(0),

@@ -73,7 +73,7 @@ export function listConnections(spec: ClusterSpec): Connection[] {
       const from =
         isApi && balancers.length > 0
           ? [nodes, ...(endpointHostKind ? endpointHosts : balancers)]
-          : clientGroups.flatMap((one): readonly Peer[] => peersByClientGroup[one]);
+          : [...new Set(clientGroups.flatMap((one): readonly Peer[] => peersByClientGroup[one]))];
       return { from, to: isApi ? [to, ...vips] : [to], protocol, port: port === undefined ? '' : String(port), why: purpose };
     },
   );

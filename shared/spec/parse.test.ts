@@ -134,7 +134,7 @@ describe('schema validation', () => {
   test('a wrong choice is reported with the allowed values', () => {
     expect(singleProblem(edited('roles: [worker]', 'roles: [slave]'))).toMatchObject({
       code: 'spec.choice',
-      params: { path: 'nodes[3].roles[0]', found: '"slave"', allowed: ['master', 'worker'] },
+      params: { path: 'nodes[3].roles[0]', found: '"slave"', allowed: ['master', 'worker', 'etcd'] },
     });
     expect(singleProblem(edited('kind: keepalived', 'kind: haproxy'))).toMatchObject({
       code: 'spec.choice',

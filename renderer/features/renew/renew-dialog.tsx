@@ -19,6 +19,7 @@ import { states } from '../../../shared/operations/operation.ts';
 import { renewalImpact } from '../../../shared/operations/renew/impact.ts';
 import { ImpactSummary } from '../../components/impact.tsx';
 import { useLiveStatus } from '../../store/use-live-status.ts';
+import { wantsMember } from '../../../shared/spec/roles.ts';
 
 /** Explains a renewal and lets the user choose certificates. Its progress is shown on the deployment page. */
 export function RenewDialog({ dialogRequest: { isResume }, close }: DialogProps<'renew'>) {
@@ -35,6 +36,7 @@ export function RenewDialog({ dialogRequest: { isResume }, close }: DialogProps<
   const renewableGroups = leafGroups.filter((group) => group !== 'registry' || resolveRegistry(spec?.registry).tls !== undefined);
   const steps = spec && outlineRenewal(spec, selectedGroups, node);
   const masters = spec?.nodes.filter(({ roles }) => roles.includes('master')).map(({ name }) => name) ?? [];
+  const etcdHosts = spec?.nodes.filter((one) => wantsMember(spec, one)).map(({ name }) => name) ?? [];
   const updatedMasters = masters.filter((name) => steps?.some(({ hosts }) => hosts.includes(name)));
   const status = useLiveStatus().snapshot?.status;
   // the masters reject each other once the serving certificate of an API server or etcd member has expired
@@ -55,7 +57,7 @@ export function RenewDialog({ dialogRequest: { isResume }, close }: DialogProps<
   return (
     <Modal opened onClose={close} title={messages.title} size="xl">
       <div className="stack">
-        <ImpactSummary impact={renewalImpact({ masters, isAllAtOnce }, updatedMasters.length)} />
+        <ImpactSummary impact={renewalImpact({ masters, etcdHosts, isAllAtOnce }, updatedMasters.length)} />
         <p className="quiet">{messages.lead}</p>
         {!isResume && spec !== undefined && (
           <Select

@@ -30,7 +30,7 @@ all:
   ]);
 });
 
-test('lists etcd hosts that are not masters, even if they are workers', () => {
+test('imports etcd hosts that are not masters, also if they are workers', () => {
   const text = `
 all:
   hosts: { m1: { ansible_host: 192.0.2.11 }, w1: { ansible_host: 192.0.2.21 }, e1: { ansible_host: 192.0.2.31 } }
@@ -41,10 +41,9 @@ all:
 `;
   expect(summarizeImport(text)).toEqual([
     'kubespray',
-    'm1 master address=192.0.2.11',
-    'w1 worker address=192.0.2.21',
-    'left host w1: etcd',
-    'left host e1: etcd',
+    'm1 master+etcd address=192.0.2.11',
+    'w1 worker+etcd address=192.0.2.21',
+    'e1 etcd address=192.0.2.31',
   ]);
 });
 

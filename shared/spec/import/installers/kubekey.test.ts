@@ -18,7 +18,7 @@ test('reads hosts, roles, labels, the endpoint, networks and the version', () =>
 `);
   expect(summarizeImport(text)).toEqual([
     'kubekey',
-    'node1 master address=172.16.0.2 port=8022',
+    'node1 master+etcd address=172.16.0.2 port=8022',
     'node2 both address=172.16.0.3 nodeAddress=10.0.0.3',
     'node3 worker address=172.16.0.4 labels=disk=SSD as root',
     'login ubuntu by password, sudo',
@@ -74,7 +74,7 @@ metadata: { name: ks-installer }
   ]);
 });
 
-test('skips hosts that only run a registry or etcd', () => {
+test('skips a host that only runs a registry, and keeps one that only runs etcd', () => {
   const text = cluster(`
   hosts: [{name: m1, address: 192.0.2.11}, {name: harbor, address: 192.0.2.31}, {name: e1, address: 192.0.2.41}, {name: x, address: 192.0.2.51}]
   roleGroups: { etcd: [e1], control-plane: [m1], registry: [harbor] }
@@ -84,7 +84,6 @@ test('skips hosts that only run a registry or etcd', () => {
     'm1 master address=192.0.2.11',
     'name: sample',
     'left host harbor: registry',
-    'left host e1: etcd',
     'left host x: no-role',
   ]);
 });
@@ -113,6 +112,7 @@ ${key.map((line) => `      ${line}\n`).join('')}  roleGroups: { master: [m1] }
   expect(summarizeImport(text)).toEqual([
     'kubekey',
     'm1 master address=192.0.2.11',
+    'e1 etcd address=192.0.2.41',
     'login root by key, none',
     `ssh.key: ${key.join('\n')}`,
     'name: sample',

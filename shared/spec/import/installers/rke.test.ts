@@ -18,15 +18,15 @@ services:
 `;
   expect(summarizeImport(text)).toEqual([
     'rke',
-    'm1 master address=192.0.2.11 nodeAddress=10.0.0.11 hostname=m1',
+    'm1 master+etcd address=192.0.2.11 nodeAddress=10.0.0.11 hostname=m1',
     'worker01 worker address=192.0.2.21 labels=app=web taints=gpu=true:NoSchedule',
+    'etcd01 etcd address=192.0.2.31',
     'login rke by key, sudo',
     'bastion 203.0.113.9 jump by key',
     'name: prod',
     'kubernetes: 1.34.4',
     'serviceSubnet: 10.43.0.0/16',
     'podSubnet: 10.42.0.0/16',
-    'left host 192.0.2.31: etcd',
     'left setting nodes[].docker_socket: unused',
     'left setting services.etcd: unused',
     'left setting ~/.ssh/rke: key-file',
