@@ -62,9 +62,11 @@ function formatCell(runs: readonly number[]): string {
 
 function formatVerdict(results: Results, figure: Figure, { limit, times }: Goal): string {
   const goal = times ? `${limit.toFixed(2)} times ${times[2]}` : `${limit} s`;
-  const measured = median(findRuns(results, 'barque', figure)) / (times ? median(findRuns(results, times[0], times[1])) : 1);
+  const [own, reference] = [findRuns(results, 'barque', figure), times ? median(findRuns(results, times[0], times[1])) : 1];
+  const measured = median(own) / reference;
   if (Number.isNaN(measured)) return `${goal}: not measured`;
-  return `${goal}: ${measured <= limit ? 'met' : '**missed**'}${times ? `, ${measured.toFixed(2)}` : ''}`;
+  const verdict = measured > limit ? '**missed**' : Math.max(...own) / reference > limit ? 'met, but not in every run' : 'met';
+  return `${goal}: ${verdict}${times ? `, ${measured.toFixed(2)}` : ''}`;
 }
 
 /** Renders docs/performance.md. */
