@@ -40,7 +40,7 @@ export const clusterProblems = {
         'Start any powered-off masters, check barque-etcd, containerd and the kubelet on them, and try again',
         'Barque will not redeploy: the cluster may only be slow, and a second kubeadm init could destroy its data',
         {
-          cli: 'If etcd quorum is permanently lost, continue from the surviving master: barque restore',
+          cli: 'If etcd quorum is permanently lost, continue from the surviving member: barque restore',
           ui: 'If etcd quorum is permanently lost, restore from the survivor on the “Overview” page',
         },
       ],
@@ -54,8 +54,8 @@ export const clusterProblems = {
         '启动已关机的 master，检查其上的 barque-etcd、containerd 和 kubelet，然后重试',
         'Barque 现在不会部署：集群可能只是响应缓慢，再次执行 kubeadm init 可能毁掉其数据',
         {
-          cli: '如果多数 master 已永久丢失，请从幸存的 master 继续：barque restore',
-          ui: '如果多数 master 已永久丢失，请在“概览”页面从幸存 master 恢复',
+          cli: '如果多数 master 已永久丢失，请从幸存的成员继续：barque restore',
+          ui: '如果多数 master 已永久丢失，请在“概览”页面从幸存成员恢复',
         },
       ],
     }),

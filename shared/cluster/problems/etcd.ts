@@ -144,18 +144,18 @@ export const etcdProblems = {
     retry: true,
     en: () => ({
       what: 'etcd cannot be defragmented while a member is unavailable',
-      found: 'the etcd member on this master is unreachable, has no quorum, or is still joining',
+      found: 'the etcd member on this host is unreachable, has no quorum, or is still joining',
       expected: 'all members healthy, because a member cannot serve requests during its defragmentation',
       remedies: [
-        'Bring the master back online, or replace it',
+        'Bring the host back online, or replace it',
         'If a defragmentation was interrupted, wait until the member has finished',
       ],
     }),
     zh: () => ({
       what: '有成员不可用，不能整理 etcd 碎片',
-      found: '该 master 的成员无法连接、没有多数成员，或仍在加入',
+      found: '该主机的成员无法连接、没有多数成员，或仍在加入',
       expected: '所有成员均可用，因为每个成员在整理期间会阻塞',
-      remedies: ['恢复或替换该 master', '如果上次碎片整理被中断，请等待该成员整理完毕'],
+      remedies: ['恢复或替换该主机', '如果上次碎片整理被中断，请等待该成员整理完毕'],
     }),
   }),
   // Not enough disk space.
@@ -178,14 +178,14 @@ export const etcdProblems = {
     retry: false,
     en: (p) => ({
       what: 'The API may be unavailable while etcd is defragmented; pods keep running',
-      found: p.members === 1 ? 'one master' : `${p.members} masters`,
-      expected: 'at least three masters, so that the others keep serving',
+      found: p.members === 1 ? 'one member' : `${p.members} members`,
+      expected: 'at least three members, so that the others keep serving',
       remedies: ['Choose a time when API downtime is acceptable'],
     }),
     zh: (p) => ({
       what: '整理 etcd 碎片期间 API 可能无应答；Pod 继续运行',
-      found: `${p.members} 台 master`,
-      expected: '至少三台 master，整理期间由其他 master 提供服务',
+      found: `${p.members} 个成员`,
+      expected: '至少三个成员，整理期间由其他成员提供服务',
       remedies: ['选择允许 API 暂停的时间执行'],
     }),
   }),

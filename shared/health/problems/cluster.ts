@@ -89,31 +89,31 @@ export const clusterHealthProblems = {
   'health.quorum-lost': finding<{ lost: readonly string[]; survivors: readonly string[] }>(
     (p) => [
       `etcd has no quorum without ${list(p.lost)}`,
-      `These masters are unreachable, or have lost their etcd data. Remaining: ${list(p.survivors)}.`,
-      'Running pods keep running, but nothing can be changed. If the masters come back with their data, etcd recovers by itself.',
+      `These hosts are unreachable, or have lost their etcd data. Remaining: ${list(p.survivors)}.`,
+      'Running pods keep running, but nothing can be changed. If the hosts come back with their data, etcd recovers by itself.',
       p.adopted
         ? survivorRemedy.en
         : {
-            cli: 'If they are lost for good, run `barque restore`: it continues with the data of the remaining masters, and then says how to replace the others',
+            cli: 'If they are lost for good, run `barque restore`: it continues with the data of the remaining hosts, and then says how to replace the others',
             ui: 'If they are lost for good, open “Overview”, restore from the survivor, and then replace them',
           },
     ],
     (p) => [
       `缺少 ${list(p.lost, '、')}，etcd 已失去多数`,
-      `这些 master 无法连接，或已丢失 etcd 数据。剩余：${list(p.survivors, '、')}。`,
-      '运行中的 Pod 不受影响，但无法做任何更改。如果这些 master 带着数据恢复运行，etcd 会自行恢复。',
+      `这些主机无法连接，或已丢失 etcd 数据。剩余：${list(p.survivors, '、')}。`,
+      '运行中的 Pod 不受影响，但无法做任何更改。如果这些主机带着数据恢复运行，etcd 会自行恢复。',
       p.adopted
         ? survivorRemedy.zh
         : {
-            cli: '如果它们已永久丢失，请执行 `barque restore`：集群将使用剩余 master 的数据继续运行，随后会提示如何替换其余 master',
-            ui: '如果它们已永久丢失，请打开“概览”，从幸存 master 恢复，然后替换它们',
+            cli: '如果它们已永久丢失，请执行 `barque restore`：集群将使用剩余主机的数据继续运行，随后会提示如何替换其余主机',
+            ui: '如果它们已永久丢失，请打开“概览”，从幸存成员恢复，然后替换它们',
           },
     ],
   ),
   'health.masters-returned': finding<{ hosts: readonly string[] }>(
     (p) => [
       `The etcd from before a restore is running on ${list(p.hosts)}`,
-      'The restore left these masters out, and they have come back with their old data.',
+      'The restore left these hosts out, and they have come back with their old data.',
       'Clients that reach them read old objects, and write to data that is not the cluster’s.',
       'Power off these hosts now',
       {
@@ -123,7 +123,7 @@ export const clusterHealthProblems = {
     ],
     (p) => [
       `${list(p.hosts, '、')} 上运行着恢复之前的 etcd`,
-      '这些 master 未参与恢复，如今带着旧数据重新上线。',
+      '这些主机未参与恢复，如今带着旧数据重新上线。',
       '连接到它们的客户端会读到旧对象，其写入也不会进入本集群的数据。',
       '请立即将这些主机关机',
       {
@@ -141,8 +141,8 @@ export const clusterHealthProblems = {
       p.adopted
         ? survivorRemedy.en
         : {
-            cli: 'If at least half of the masters are permanently lost, run `barque restore`, and then replace them',
-            ui: 'If at least half of the masters are permanently lost, restore from the survivor on the “Overview” page, and then replace them',
+            cli: 'If at least half of etcd’s members are permanently lost, run `barque restore`, and then replace them',
+            ui: 'If at least half of etcd’s members are permanently lost, restore from the survivor on the “Overview” page, and then replace them',
           },
     ],
     (p) => [
@@ -153,8 +153,8 @@ export const clusterHealthProblems = {
       p.adopted
         ? survivorRemedy.zh
         : {
-            cli: '如果至少半数 master 已永久丢失，请执行 `barque restore`，然后替换这些 master',
-            ui: '如果至少半数 master 已永久丢失，请在“概览”页面从幸存 master 恢复，然后替换这些 master',
+            cli: '如果至少半数 etcd 成员已永久丢失，请执行 `barque restore`，然后替换它们',
+            ui: '如果至少半数 etcd 成员已永久丢失，请在“概览”页面从幸存成员恢复，然后替换它们',
           },
     ],
   ),
@@ -205,13 +205,13 @@ export const clusterHealthProblems = {
       'The etcd member is unhealthy',
       'The member is not responding, or has no leader.',
       'The member does not count towards quorum, and an API server that uses only this member is down.',
-      'Fix the other problems reported for the masters. If there are none, check ports 2379 and 2380 between the masters',
+      'Fix the other problems reported for etcd’s hosts. If there are none, check ports 2379 and 2380 between them',
     ],
     () => [
       'etcd 成员未提供服务',
       '它无应答，或没有 leader。',
       '它不计入多数，只使用该成员的 API server 也无法工作。',
-      '先解决各 master 的其他问题；如果没有，请检查它们之间的 2379 和 2380 端口',
+      '先解决 etcd 所在主机的其他问题；如果没有，请检查它们之间的 2379 和 2380 端口',
     ],
   ),
   // `how`: the kind of damage; `quorum`: whether the other members still have quorum.
@@ -224,7 +224,7 @@ export const clusterHealthProblems = {
         ? [repairRemedy.en]
         : [
             'Recover all other members, then run a repair to rebuild this member',
-            'If the quorum is permanently lost, restore from a master that still has its data, or else from a backup',
+            'If the quorum is permanently lost, restore from a member that still has its data, or else from a backup',
           ]),
     ],
     (p) => [
@@ -235,22 +235,22 @@ export const clusterHealthProblems = {
         ? [repairRemedy.zh]
         : [
             '先恢复其他所有成员，之后即可通过修复重建此成员',
-            '如果多数已永久丢失，请从仍有数据的 master 恢复；没有这样的 master 时再从备份恢复',
+            '如果多数已永久丢失，请从仍有数据的成员恢复；没有这样的成员时再从备份恢复',
           ]),
     ],
   ),
   // An unknown etcd member.
   'health.etcd-stranger': finding<{ member: string; id: string }>(
     (p) => [
-      'etcd has a member that is not a master of this cluster',
+      'etcd has a member that does not belong to this cluster',
       `${p.member} (${p.id})`,
-      'If the extra member votes, it raises the quorum size. If it is a learner, it blocks masters from joining.',
+      'If the extra member votes, it raises the quorum size. If it is a learner, it blocks other members from joining.',
       `If the member’s host no longer exists, remove the member: \`etcdctl member remove ${p.id}\``,
     ],
     (p) => [
-      'etcd 中有不属于本集群 master 的成员',
+      'etcd 中有不属于本集群的成员',
       `${p.member}（${p.id}）`,
-      '投票成员会提高所需的多数，learner 会阻止 master 加入。',
+      '投票成员会提高所需的多数，learner 会阻止其他成员加入。',
       `如果它已不存在，请移除：\`etcdctl member remove ${p.id}\``,
     ],
   ),
@@ -397,13 +397,13 @@ export const clusterHealthProblems = {
   // A single point of failure. `lacks`: the components that would be lost with this master.
   'health.single-point': finding<{ lacks: readonly string[] }>(
     ({ lacks: missing }) => [
-      'The cluster would not survive the loss of this master',
-      `Without this master, the cluster would have no ${formatMissingComponents(missing, 'en')}.`,
+      'The cluster would not survive the loss of this host',
+      `Without this host, the cluster would have no ${formatMissingComponents(missing, 'en')}.`,
       'A power failure or reboot of this host would cause an outage.',
-      'Fix the other reported problems before doing maintenance on this master',
+      'Fix the other reported problems before doing maintenance on this host',
     ],
     ({ lacks: missing }) => [
-      '集群无法承受此 master 故障',
+      '集群无法承受此主机故障',
       `没有它就缺少：${formatMissingComponents(missing, 'zh')}。`,
       '此主机断电或重启将导致服务中断。',
       '对其进行任何维护之前，请先解决其他问题',
@@ -413,14 +413,14 @@ export const clusterHealthProblems = {
     (p) => [
       'The control plane is not highly available',
       `It has ${p.masters} master${p.masters === 1 ? '' : 's'}.`,
-      'If any master fails, the API becomes unavailable.',
-      'Add masters until there are three',
+      'With one master, or fewer than three etcd members, the API becomes unavailable if one host fails.',
+      'Add masters until there are three; with etcd hosts, two masters and three members are enough',
     ],
     (p) => [
       '控制平面不是高可用的',
-      `只有 ${p.masters} 台 master。`,
-      '任一 master 故障期间 API 都不可用。',
-      '将 master 增加到三台',
+      `有 ${p.masters} 台 master。`,
+      '只有一台 master 或 etcd 成员少于三个时，单台主机故障即会使 API 不可用。',
+      '将 master 增加到三台；使用 etcd 主机时，两台 master 和三个成员即可',
     ],
   ),
   // The backends of an external load balancer cannot be checked.
@@ -475,7 +475,7 @@ export const clusterHealthProblems = {
       'A scheduled backup is overdue',
       'The newest snapshot is older than the schedule allows.',
       'A restore would lose more than one backup interval of changes.',
-      'Check `journalctl -u barque-backup` on the masters',
+      'Check `journalctl -u barque-backup` on etcd’s hosts',
     ],
     () => [
       '定时备份已逾期',

@@ -11,7 +11,7 @@ export const backupProblems = {
       found: list(p.members, '; '),
       expected: `members that agree, and have at least the revision that Barque last saw (${p.recorded})`,
       remedies: [
-        'Power on the masters that are off',
+        'Power on the masters and etcd hosts that are off',
         { cli: 'Run barque status, and follow its advice', ui: 'Follow the advice on the “Overview” page' },
       ],
     }),
@@ -19,17 +19,17 @@ export const backupProblems = {
       what: '无法备份：不能确定任何运行中的 etcd 成员持有本集群的数据',
       found: list(p.members, '；'),
       expected: `各成员的数据一致，且 revision 不低于 Barque 上次看到的值（${p.recorded}）`,
-      remedies: ['启动已关机的 master', { cli: '执行 barque status，并按其建议处理', ui: '按“概览”页面的建议处理' }],
+      remedies: ['启动已关机的 master 和 etcd 主机', { cli: '执行 barque status，并按其建议处理', ui: '按“概览”页面的建议处理' }],
     }),
   }),
   'backup.no-member': kind<Record<string, never>>({
     retry: true,
     en: () => ({
       what: 'Cannot take a backup: no etcd member is responding',
-      found: 'no master has a running etcd member',
-      expected: 'at least one etcd member that responds locally on its master; quorum is not needed',
+      found: 'no host has a running etcd member',
+      expected: 'at least one etcd member that responds locally on its host; quorum is not needed',
       remedies: [
-        'Power on the masters that are off, and start barque-etcd on them',
+        'Power on the hosts that are off, and start barque-etcd on them',
         {
           cli: 'Restore an earlier backup only if etcd’s data is lost: barque restore BACKUP',
           ui: 'Restore an earlier backup only if etcd’s data is lost',
@@ -38,10 +38,10 @@ export const backupProblems = {
     }),
     zh: () => ({
       what: '没有 etcd 成员应答，无法备份',
-      found: '已询问所有 master，均没有正在运行的成员',
-      expected: '至少一个成员在其 master 上应答；不需要多数',
+      found: '已询问所有主机，均没有正在运行的成员',
+      expected: '至少一个成员在其主机上应答；不需要多数',
       remedies: [
-        '启动已关机的 master 及其上的 barque-etcd',
+        '启动已关机的主机及其上的 barque-etcd',
         {
           cli: '仅当 etcd 数据已丢失时，才从更早的备份恢复：barque restore 备份',
           ui: '仅当 etcd 数据已丢失时，才从更早的备份恢复',
@@ -52,8 +52,8 @@ export const backupProblems = {
   'backup.none-scheduled': kind<Record<string, never>>({
     retry: true,
     en: () => ({
-      what: 'The masters have no scheduled backup yet',
-      found: 'no snapshot in /var/lib/barque/backups on any reachable master',
+      what: 'There is no scheduled backup yet',
+      found: 'no snapshot in /var/lib/barque/backups on any reachable host',
       expected: 'at least one snapshot',
       remedies: [
         { cli: 'Take a backup now: barque backup', ui: 'Take a backup now' },
@@ -61,8 +61,8 @@ export const backupProblems = {
       ],
     }),
     zh: () => ({
-      what: 'master 尚未自动生成过备份',
-      found: '已连接的 master 上，/var/lib/barque/backups 中没有快照',
+      what: '尚未自动生成过备份',
+      found: '已连接的主机上，/var/lib/barque/backups 中没有快照',
       expected: '至少一个快照',
       remedies: [{ cli: '立即备份：barque backup', ui: '立即备份' }, '启用自动备份：设置 `backup.interval` 并重新应用'],
     }),
@@ -90,7 +90,7 @@ export const backupProblems = {
       expected: `one backup every ${p.interval} h`,
       remedies: [
         { cli: 'Take a backup now: barque backup', ui: 'Take a backup now' },
-        'Check `backup.interval`, and `journalctl -u barque-backup` on the masters',
+        'Check `backup.interval`, and `journalctl -u barque-backup` on etcd’s hosts',
       ],
     }),
     zh: (p) => ({
@@ -99,23 +99,23 @@ export const backupProblems = {
       expected: `每 ${p.interval} 小时一次`,
       remedies: [
         { cli: '立即备份：barque backup', ui: '立即备份' },
-        '检查 `backup.interval`，并在 master 上查看 `journalctl -u barque-backup`',
+        '检查 `backup.interval`，并在运行 etcd 的主机上查看 `journalctl -u barque-backup`',
       ],
     }),
   }),
   'backup.scheduled-unknown': kind<{ hosts: readonly string[] }>({
     retry: true,
     en: (p) => ({
-      what: 'Cannot list the scheduled backups on some masters, so the latest backup may be missed',
+      what: 'Cannot list the scheduled backups on some hosts, so the latest backup may be missed',
       found: `no response from ${list(p.hosts)}`,
-      expected: 'a response from every master, because the masters take scheduled backups in rotation',
-      remedies: ['Bring these masters back online, and try again'],
+      expected: 'a response from every host of a member, because they take scheduled backups in rotation',
+      remedies: ['Bring these hosts back online, and try again'],
     }),
     zh: (p) => ({
-      what: '未能查询部分 master 上的定时备份，最新的备份可能在其中',
+      what: '未能查询部分主机上的定时备份，最新的备份可能在其中',
       found: `${list(p.hosts, '、')} 无应答`,
-      expected: '每台 master 均有应答：备份由各 master 轮流生成',
-      remedies: ['恢复这些 master 后重试'],
+      expected: '每个成员的主机均有应答：备份由它们轮流生成',
+      remedies: ['恢复这些主机后重试'],
     }),
   }),
   // too little disk space on the master
@@ -219,7 +219,7 @@ export const backupProblems = {
       found: `${p.name} has valid checksums, but has not been restored into a test etcd`,
       expected: 'a backup that has passed a test restore',
       remedies: [
-        'Free up disk space and memory on the master, and back up again',
+        'Free up disk space and memory on the host, and back up again',
         {
           cli: 'To continue an operation without a tested backup: barque resume --skip-backup',
           ui: 'To continue an operation without a tested backup, skip the test restore step',
@@ -231,7 +231,7 @@ export const backupProblems = {
       found: `${p.name} 的哈希正确，但尚未用它启动过 etcd`,
       expected: '经验证可以恢复的备份',
       remedies: [
-        '释放 master 的磁盘空间和内存后重新备份',
+        '释放主机的磁盘空间和内存后重新备份',
         {
           cli: '如需在没有已验证备份的情况下继续操作：barque resume --skip-backup',
           ui: '如需在没有已验证备份的情况下继续操作，请跳过该验证',

@@ -41,16 +41,16 @@ export const drillProblems = {
   'drill.too-few-masters': kind<{ masters: number }>({
     retry: false,
     en: (p) => ({
-      what: 'Not highly available: etcd loses quorum if any master fails',
+      what: 'Not highly available: the API depends on a single host',
       found: `${p.masters} master${p.masters === 1 ? '' : 's'}`,
-      expected: 'at least three masters before the drill can start',
-      remedies: ['Add masters'],
+      expected: 'at least three etcd members and two masters before the drill can start',
+      remedies: ['Add masters, or nodes with the role etcd if the cluster has such'],
     }),
     zh: (p) => ({
-      what: '不具备高可用：任一 master 故障都会使 etcd 失去多数派',
+      what: '不具备高可用：单台主机故障即会使 API 不可用',
       found: `${p.masters} 台 master`,
-      expected: '至少三台；未注入任何故障',
-      remedies: ['请添加 master'],
+      expected: '至少三个 etcd 成员和两台 master；未注入任何故障',
+      remedies: ['请添加 master；如果集群使用 etcd 角色，也可添加具有该角色的节点'],
     }),
   }),
   'drill.learner': kind<{ id: string; name: string; voters: number }>({
@@ -58,7 +58,7 @@ export const drillProblems = {
     en: (p) => ({
       what: `Not highly available: the etcd member ${p.name || p.id} is only a learner`,
       found: `${p.voters} voting members`,
-      expected: 'a voting member on every master before the drill can start',
+      expected: 'only voting members in etcd before the drill can start',
       remedies: [
         `Resume the run that added the member, or promote the member once it has caught up: etcdctl member promote ${p.id}`,
       ],
@@ -66,7 +66,7 @@ export const drillProblems = {
     zh: (p) => ({
       what: `不具备高可用：etcd 成员 ${p.name || p.id} 只是 learner`,
       found: `${p.voters} 个有投票权的成员`,
-      expected: '每台 master 上都有投票成员；未注入任何故障',
+      expected: 'etcd 的成员均为投票成员；未注入任何故障',
       remedies: [`请继续添加该成员的运行，或在其追上数据后提升：etcdctl member promote ${p.id}`],
     }),
   }),

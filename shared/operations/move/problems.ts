@@ -255,11 +255,11 @@ export const moveProblems = {
   'move.master-missing': kind<Record<string, never>>({
     retry: true,
     en: () => ({
-      what: 'A master is unreachable',
-      found: 'no SSH connection to this master',
-      expected: 'all masters reachable at their new addresses',
+      what: 'A master or an etcd host is unreachable',
+      found: 'no SSH connection to this host',
+      expected: 'all masters and etcd hosts reachable at their new addresses',
       remedies: [
-        'Power on the master, and check its new address. A node that is not listed keeps its address',
+        'Power on the host, and check its new address. A node that is not listed keeps its address',
         {
           cli: 'If it does not come back and another master is reachable, continue without it: barque move --skip-unreachable',
           ui: 'If it does not come back and another master is reachable, continue without it',
@@ -267,9 +267,9 @@ export const moveProblems = {
       ],
     }),
     zh: () => ({
-      what: '有 master 无法连接',
-      found: '无法连接此 master',
-      expected: '所有 master 都可通过新 IP 访问',
+      what: '有 master 或 etcd 主机无法连接',
+      found: '无法连接此主机',
+      expected: '所有 master 和 etcd 主机都可通过新 IP 访问',
       remedies: [
         '为其开机并检查新 IP；未列出的节点保持原有 IP',
         {
@@ -283,21 +283,21 @@ export const moveProblems = {
     retry: false,
     isNotice: true,
     en: () => ({
-      what: 'The address change goes on without this master',
-      found: 'The master is unreachable, or was when etcd got its new addresses.',
-      expected: 'etcd runs on the other masters only. With two members, it stops if either fails.',
+      what: 'The address change goes on without this host',
+      found: 'The host is unreachable, or was when etcd got its new addresses.',
+      expected: 'etcd runs on the other hosts only. With two members, it stops if either fails.',
       remedies: [
         {
-          cli: `When the address change is complete and the master is reachable, ${moveAgain.en.cli}`,
-          ui: `When the address change is complete and the master is reachable, ${moveAgain.en.ui}`,
+          cli: `When the address change is complete and the host is reachable, ${moveAgain.en.cli}`,
+          ui: `When the address change is complete and the host is reachable, ${moveAgain.en.ui}`,
         },
         replaceNodeRemedy.en,
       ],
     }),
     zh: () => ({
-      what: '更换 IP 将跳过此 master',
-      found: '此 master 无法连接，或在 etcd 更换 IP 时无法连接。',
-      expected: 'etcd 只在其他 master 上运行。只有两个成员时，任一成员故障都会使其停止。',
+      what: '更换 IP 将跳过此主机',
+      found: '此主机无法连接，或在 etcd 更换 IP 时无法连接。',
+      expected: 'etcd 只在其他主机上运行。只有两个成员时，任一成员故障都会使其停止。',
       remedies: [
         { cli: `更换完成且主机恢复后，${moveAgain.zh.cli}`, ui: `更换完成且主机恢复后，${moveAgain.zh.ui}` },
         replaceNodeRemedy.zh,
@@ -442,7 +442,7 @@ export const moveProblems = {
       expected: 'the workspace that began the address change, because only it has etcd’s old addresses',
       remedies: [
         { cli: `In that workspace, ${moveAgain.en.cli}`, ui: `In that workspace, ${moveAgain.en.ui}` },
-        'If that workspace is lost, and every master has a directory barque-before-* from this address change under etcd’s directory, restore a backup, and then finish the address change here. Writes since the backup are lost',
+        'If that workspace is lost, and every member’s host has a directory barque-before-* from this address change under etcd’s directory, restore a backup, and then finish the address change here. Writes since the backup are lost',
       ],
     }),
     zh: (p) => ({
@@ -451,7 +451,7 @@ export const moveProblems = {
       expected: '使用开始此次更换的工作区：只有它保存了 etcd 的原有 IP',
       remedies: [
         { cli: `在该工作区中${moveAgain.zh.cli}`, ui: `打开该工作区，${moveAgain.zh.ui}` },
-        '如果该工作区已丢失，且每台 master 的 etcd 目录下都有此次更换留下的 barque-before-* 目录，请恢复备份，然后在此完成 IP 更换。备份之后的写入会丢失',
+        '如果该工作区已丢失，且每个成员主机的 etcd 目录下都有此次更换留下的 barque-before-* 目录，请恢复备份，然后在此完成 IP 更换。备份之后的写入会丢失',
       ],
     }),
   }),
@@ -462,11 +462,11 @@ export const moveProblems = {
       found: `no snapshot from ${list(p.hosts)}`,
       expected: `snapshots from a majority of the ${p.masters} members, which together have every acknowledged write`,
       remedies: [
-        'Power on these masters or fix the error shown in the output, and resume the run. The old data is intact in barque-before-* under etcd’s directory',
+        'Power on these hosts or fix the error shown in the output, and resume the run. The old data is intact in barque-before-* under etcd’s directory',
         ...(p.path === undefined
           ? []
           : [
-              `To go on with the data that was read, run \`touch ${p.path}\` as root on one of the other masters, and resume the run. Writes that only the missing members have are lost`,
+              `To go on with the data that was read, run \`touch ${p.path}\` as root on one of the other hosts, and resume the run. Writes that only the missing members have are lost`,
             ]),
         'If the data is lost, restore a backup, and then finish the address change',
       ],
@@ -476,11 +476,11 @@ export const moveProblems = {
       found: `无法从 ${list(p.hosts, '、')} 生成快照`,
       expected: `${p.masters} 个成员中多数成员的快照，它们包含全部已确认的写入`,
       remedies: [
-        '为这些 master 开机，或根据输出排除故障，然后继续。原有数据未被更改，位于 etcd 目录下的 barque-before-*',
+        '为这些主机开机，或根据输出排除故障，然后继续。原有数据未被更改，位于 etcd 目录下的 barque-before-*',
         ...(p.path === undefined
           ? []
           : [
-              `如需使用已读取的数据继续，在其他任一 master 上以 root 执行 \`touch ${p.path}\`，然后继续。所示时间为 controller manager 最后一次续租的时间，此后仍可能有写入。仅存在于缺失成员上的写入会丢失`,
+              `如需使用已读取的数据继续，在其他任一主机上以 root 执行 \`touch ${p.path}\`，然后继续。所示时间为 controller manager 最后一次续租的时间，此后仍可能有写入。仅存在于缺失成员上的写入会丢失`,
             ]),
         '如果数据已丢失，请恢复备份，然后完成 IP 更换',
       ],
@@ -494,9 +494,9 @@ export const moveProblems = {
       expected: `exactly one history with what Barque last saw (${p.recorded}), readable on a majority of its members`,
       remedies: [
         ...(p.unreadable.length > 0
-          ? ['Power on the unreadable masters or fix the error shown in their output, and resume the run']
+          ? ['Power on the unreadable hosts or fix the error shown in their output, and resume the run']
           : []),
-        `To choose, run \`touch ${p.path}\` as root on one master whose data is right, and resume the run. A time shown is the controller manager’s last lease renewal; later writes are possible. Writes that only the other data has are lost to the cluster, and stay in barque-before-* under etcd’s directory`,
+        `To choose, run \`touch ${p.path}\` as root on one host whose data is right, and resume the run. A time shown is the controller manager’s last lease renewal; later writes are possible. Writes that only the other data has are lost to the cluster, and stay in barque-before-* under etcd’s directory`,
         'If none of the data is right, restore a backup, and then finish the address change',
       ],
     }),
@@ -505,8 +505,8 @@ export const moveProblems = {
       found: list([...p.lineages, ...p.unreadable.map((host) => `${host}: 无法读取`)], '；'),
       expected: `恰有一份数据包含 Barque 上次看到的内容（${p.recorded}），且其多数成员可读取`,
       remedies: [
-        ...(p.unreadable.length > 0 ? ['为无法读取的 master 开机，或根据其输出排除故障，然后继续'] : []),
-        `如需自行选择，在数据正确的一台 master 上以 root 执行 \`touch ${p.path}\`，然后继续。仅存在于其他数据中的写入不会进入集群，但仍保留在 etcd 目录下的 barque-before-* 中`,
+        ...(p.unreadable.length > 0 ? ['为无法读取的主机开机，或根据其输出排除故障，然后继续'] : []),
+        `如需自行选择，在数据正确的一台主机上以 root 执行 \`touch ${p.path}\`，然后继续。仅存在于其他数据中的写入不会进入集群，但仍保留在 etcd 目录下的 barque-before-* 中`,
         '如果各份数据都不正确，请恢复备份，然后完成 IP 更换',
       ],
     }),

@@ -237,11 +237,11 @@ export const removeNodeProblems = {
     retry: false,
     en: (p) => ({
       what: 'The cluster would lose its control plane',
-      found: `${p.left} of ${p.masters} masters would remain healthy`,
-      expected: 'at least one healthy master, and etcd quorum at all times',
+      found: `${p.left} of ${p.masters} etcd members would remain healthy`,
+      expected: 'at least one healthy member, and etcd quorum at all times',
       remedies: [
-        'Remove one master at a time, with all others healthy',
-        'Recover the missing masters, or add a master first',
+        'Remove one member at a time, with all others healthy',
+        'Recover the missing members, or add one first',
         {
           cli: 'To delete the whole cluster: barque reset --all',
           ui: 'To delete the whole cluster, use “Delete this cluster” on the “Overview” page',
@@ -250,11 +250,11 @@ export const removeNodeProblems = {
     }),
     zh: (p) => ({
       what: '集群将失去控制平面',
-      found: `${p.masters} 台 master 中只剩 ${p.left} 台可用`,
-      expected: '至少保留一台，且 etcd 始终有多数成员可用',
+      found: `${p.masters} 个 etcd 成员中只剩 ${p.left} 个可用`,
+      expected: '至少保留一个成员，且 etcd 始终有多数成员可用',
       remedies: [
-        '每次只移除一台 master，并确保其他 master 均可用',
-        '先恢复缺失的 master，或先增加一台',
+        '每次只移除一个成员，并确保其他成员均可用',
+        '先恢复缺失的成员，或先增加一个',
         { cli: '如需卸载整个集群：barque reset --all', ui: '如需卸载整个集群：在“概览”页面点击“卸载集群”' },
       ],
     }),

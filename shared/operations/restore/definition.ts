@@ -30,8 +30,8 @@ export const restoreOperation = clusterOperation(restoreRequest, {
     prompt: (name, { backup }) =>
       backup === undefined
         ? {
-            en: `The cluster ${name} will continue with the data of its surviving masters, and without the lost ones. Type its name to continue: `,
-            zh: `集群 ${name} 将使用幸存 master 的数据继续运行，已丢失的 master 不再属于 etcd。输入集群名称以继续：`,
+            en: `The cluster ${name} will continue with the data of its surviving members, and without the lost ones. Type its name to continue: `,
+            zh: `集群 ${name} 将使用幸存成员的数据继续运行，已丢失的成员不再属于 etcd。输入集群名称以继续：`,
           }
         : {
             en: `Everything that was written to the cluster ${name} since the backup will be lost. Type its name to continue: `,
@@ -54,9 +54,9 @@ export const restoreOperation = clusterOperation(restoreRequest, {
         failed: 'The restore stopped',
       },
       zh: {
-        name: '从幸存 master 恢复',
-        running: '正在从幸存 master 恢复',
-        success: '已从幸存 master 恢复',
+        name: '从幸存成员恢复',
+        running: '正在从幸存成员恢复',
+        success: '已从幸存成员恢复',
         failed: '恢复已停止',
       },
     },
@@ -65,8 +65,8 @@ export const restoreOperation = clusterOperation(restoreRequest, {
     variantResults: {
       survivor: {
         note: {
-          en: 'The API is back. If masters were left out, replace them next on the “Overview” page.',
-          zh: 'API 已恢复。如有 master 未参与恢复，下一步请在“概览”页面替换它们。',
+          en: 'The API is back. If hosts were left out, replace them next on the “Overview” page.',
+          zh: 'API 已恢复。如有主机未参与恢复，下一步请在“概览”页面替换它们。',
         },
       },
     },
@@ -77,21 +77,19 @@ export const restoreOperation = clusterOperation(restoreRequest, {
       buttonLabel: 'Restore…',
       title: ({ backup }, formatTime) =>
         backup === undefined
-          ? 'Restore from the surviving master'
+          ? 'Restore from the surviving member'
           : `Restore the backup of ${formatTime(parseBackupTime(backup))}`,
       description: ({ backup }) =>
         backup === undefined
-          ? 'Starts etcd without the lost masters, with the newest data that the others have.'
-          : 'Replaces etcd’s data on all masters with the snapshot in the backup.',
+          ? 'Starts etcd without the lost members, with the newest data that the others have.'
+          : 'Replaces etcd’s data on all members with the snapshot in the backup.',
     },
     zh: {
       buttonLabel: '恢复…',
       title: ({ backup }, formatTime) =>
-        backup === undefined ? '从幸存的 master 恢复' : `恢复 ${formatTime(parseBackupTime(backup))} 的备份`,
+        backup === undefined ? '从幸存的成员恢复' : `恢复 ${formatTime(parseBackupTime(backup))} 的备份`,
       description: ({ backup }) =>
-        backup === undefined
-          ? '排除已丢失的 master，用其余 master 上最新的数据启动 etcd。'
-          : '用备份中的快照替换所有 master 上的 etcd 数据。',
+        backup === undefined ? '排除已丢失的成员，用其余成员最新的数据启动 etcd。' : '用备份中的快照替换所有 etcd 成员的数据。',
     },
   },
 });

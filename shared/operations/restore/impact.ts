@@ -16,8 +16,8 @@ const fromBackup = {
 const fromSurvivors = {
   lost: { en: 'Writes that reached only the lost masters.', zh: '只到达了已丢失 master 的写入。' },
   kept: {
-    en: 'Every write that the newest surviving master has, and the data in persistent volumes.',
-    zh: '数据最新的幸存 master 上的全部写入，以及持久卷中的数据。',
+    en: 'Every write that the newest surviving member has, and the data in persistent volumes.',
+    zh: '数据最新的幸存成员上的全部写入，以及持久卷中的数据。',
   },
   pods: { en: 'Your pods on the other hosts keep running.', zh: '其余主机上的业务 Pod 继续运行。' },
 };

@@ -1,4 +1,4 @@
-// What differs between a restore from a backup and one from the surviving masters.
+// What differs between a restore from a backup and one from the surviving members.
 import type { ClusterRecord } from '../../cluster/record.ts';
 import type { SiteNode } from '../../cluster/site.ts';
 import type { Resource } from '../../plan/resources/resource.ts';

@@ -29,26 +29,26 @@ export const startProblems = {
   'start.no-etcd-data': kind<{ path: string }>({
     retry: true,
     en: (p) => ({
-      what: 'This master has no etcd data, so it is not started',
+      what: 'This host has no etcd data, so it is not started',
       found: `no database in ${p.path}`,
       expected: 'the member’s data: without it, the member could start an empty cluster',
       remedies: [
         'If the data is on a disk that is not mounted, mount it, and start the cluster again',
         {
-          cli: 'Otherwise run barque repair once the other masters are up. If they have no quorum, restore a backup',
-          ui: 'Otherwise repair the cluster once the other masters are up. If they have no quorum, restore a backup',
+          cli: 'Otherwise run barque repair once the other hosts are up. If they have no quorum, restore a backup',
+          ui: 'Otherwise repair the cluster once the other hosts are up. If they have no quorum, restore a backup',
         },
       ],
     }),
     zh: (p) => ({
-      what: '此 master 没有 etcd 数据，不会启动',
+      what: '此主机没有 etcd 数据，不会启动',
       found: `${p.path} 中没有数据库`,
       expected: '该成员的数据：缺少数据时，它可能启动一个空集群',
       remedies: [
         '如果数据所在的磁盘未挂载，请挂载后重新启动集群',
         {
-          cli: '否则待其他 master 启动后执行 barque repair；如果它们不足多数，请恢复备份',
-          ui: '否则待其他 master 启动后修复集群；如果它们不足多数，请恢复备份',
+          cli: '否则待其他主机启动后执行 barque repair；如果它们不足多数，请恢复备份',
+          ui: '否则待其他主机启动后修复集群；如果它们不足多数，请恢复备份',
         },
       ],
     }),

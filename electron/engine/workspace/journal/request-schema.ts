@@ -16,7 +16,7 @@ const runRequest = z.intersection(commonFields, anyRequest);
 
 /**
  * `runs/<id>/order.json`: what a run was started with. v3 added `skipBackup` and defragmentation; v4 repair, and `discardEdits` of an
- * apply; v5 OS patches, and the operations of adopted clusters; v6 a restore from a surviving master, `loseVolumes`, `allowRestarts`, the move of etcd and `requestedAt`.
+ * apply; v5 OS patches, and the operations of adopted clusters; v6 a restore from a surviving member, `loseVolumes`, `allowRestarts`, the move of etcd and `requestedAt`.
  */
 export const runRequestFile = z.strictObject({
   schema: z.enum(['barque-run/v2', 'barque-run/v3', 'barque-run/v4', 'barque-run/v5', 'barque-run/v6']),

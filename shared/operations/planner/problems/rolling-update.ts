@@ -117,15 +117,15 @@ export const maintenanceProblems = {
   'cluster.api-outage': kind<{ masters: number }>({
     retry: false,
     en: (p) => ({
-      what: 'The API is unavailable while a master restarts',
+      what: 'The API is unavailable while a master or an etcd member restarts',
       found: `${p.masters} master${p.masters === 1 ? '' : 's'}`,
-      expected: 'at least three masters, for a rolling update without an outage',
+      expected: 'at least three etcd members and two masters, for a rolling update without an outage',
       remedies: ['Schedule a maintenance window. Pods on other nodes keep running'],
     }),
     zh: (p) => ({
-      what: 'master 重启期间 API 不可用',
+      what: 'master 或 etcd 成员重启期间 API 不可用',
       found: `${p.masters} 台 master`,
-      expected: '至少三台，滚动更新才不会中断服务',
+      expected: '至少三个 etcd 成员和两台 master，滚动更新才不会中断服务',
       remedies: ['请选择不需要 API 的时间。其他节点上的 Pod 会继续运行'],
     }),
   }),

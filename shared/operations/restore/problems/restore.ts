@@ -248,51 +248,51 @@ export const restoreProblems = {
   'restore.member-missing': kind<{ addresses: readonly string[] }>({
     retry: true,
     en: (p) => ({
-      what: 'A master that took part in the interrupted restore is unavailable',
+      what: 'A host that took part in the interrupted restore is unavailable',
       found: `unreachable, or missing its certificates: ${list(p.addresses)}`,
-      expected: 'the same masters as when the restore began, because the restored etcd members depend on each other',
-      remedies: ['Bring the master back online, and resume the restore', 'Or start a new restore with the available masters'],
+      expected: 'the same hosts as when the restore began, because the restored etcd members depend on each other',
+      remedies: ['Bring the host back online, and resume the restore', 'Or start a new restore with the available hosts'],
     }),
     zh: (p) => ({
-      what: '缺少开始恢复时参与的 master',
+      what: '缺少开始恢复时参与的主机',
       found: `无法连接，或证书已不存在：${list(p.addresses, '、')}`,
-      expected: '与开始恢复时相同的 master，因为已恢复的 etcd 成员需要彼此连接',
-      remedies: ['恢复该主机后继续', '或用现有的 master 重新开始恢复'],
+      expected: '与开始恢复时相同的主机，因为已恢复的 etcd 成员需要彼此连接',
+      remedies: ['恢复该主机后继续', '或用现有的主机重新开始恢复'],
     }),
   }),
   'restore.no-master': kind<Record<string, never>>({
     retry: false,
     en: () => ({
-      what: 'There is no master to restore the data to',
-      found: 'every master is unreachable, or has none of the cluster’s files',
-      expected: 'at least one master that still has its certificates and kubelet; etcd data is not required',
+      what: 'There is no etcd host to restore the data to',
+      found: 'every host of a member is unreachable, or has none of the cluster’s files',
+      expected: 'at least one of them that still has its certificates and kubelet; etcd data is not required',
       remedies: [
-        'Start one of the masters again',
+        'Start one of them again',
         'If a disk is not mounted, mount it',
-        'If all masters are lost: reset the remaining hosts, deploy the cluster again from this workspace, then restore the backup',
+        'If all of them are lost: reset the remaining hosts, deploy the cluster again from this workspace, then restore the backup',
       ],
     }),
     zh: () => ({
-      what: '没有可供恢复数据的 master',
-      found: '所有 master 均无法连接，或已没有集群的任何痕迹',
-      expected: '至少一台 master 保有证书和 kubelet，etcd 数据可以缺失',
+      what: '没有可供恢复数据的 etcd 主机',
+      found: '运行 etcd 的主机均无法连接，或已没有集群的任何痕迹',
+      expected: '其中至少一台保有证书和 kubelet，etcd 数据可以缺失',
       remedies: [
-        '恢复其中一台 master',
+        '恢复其中一台主机',
         '如果是磁盘未挂载，请先挂载',
-        '如果所有 master 均已丢失：先重置剩余主机，再用此工作区重新部署集群，然后恢复备份',
+        '如果它们均已丢失：先重置剩余主机，再用此工作区重新部署集群，然后恢复备份',
       ],
     }),
   }),
   'restore.no-etcdutl': kind<{ path: string }>({
     retry: true,
     en: (p) => ({
-      what: 'The master lacks etcdutl, which is needed to restore etcd',
+      what: 'The host lacks etcdutl, which is needed to restore etcd',
       found: `${p.path} does not exist: an earlier version of Barque created the cluster, or the host was reset`,
       expected: 'an etcdutl binary that matches the running etcd version',
       remedies: ['Copy etcdutl to that path, from etcd’s release archive or the etcd image'],
     }),
     zh: (p) => ({
-      what: 'master 上缺少恢复 etcd 的程序',
+      what: '主机上缺少恢复 etcd 的程序',
       found: `没有 ${p.path}：集群由较早版本的 Barque 创建，或该主机已被重置`,
       expected: '与运行中的 etcd 版本一致的 etcdutl；尚未开始任何操作',
       remedies: ['将其复制到该位置：etcd 发布包中与 etcdctl 在一起，etcd 镜像中也有'],
@@ -316,8 +316,8 @@ export const restoreProblems = {
       remedies: [
         [
           p.topology === 'stacked'
-            ? 'On one master at a time, move etcd’s manifest out of the static pod directory, and wait until `crictl ps` no longer lists etcd.'
-            : 'On one master at a time, run `systemctl stop barque-etcd`.',
+            ? 'On one host at a time, move etcd’s manifest out of the static pod directory, and wait until `crictl ps` no longer lists etcd.'
+            : 'On one host at a time, run `systemctl stop barque-etcd`.',
           `Unless both paths already lead to the same directory, move any old ${p.expected} aside, and mount or move ${p.found} there.`,
           p.source === 'merge'
             ? `Leave a symbolic link to it at ${p.found}, because an upgrade writes the setting from \`merge\` again.`
@@ -338,8 +338,8 @@ export const restoreProblems = {
       remedies: [
         [
           p.topology === 'stacked'
-            ? '逐台处理 master：将 etcd 的清单移出静态 Pod 目录，等到 `crictl ps` 不再列出 etcd。'
-            : '逐台处理 master：运行 `systemctl stop barque-etcd`。',
+            ? '逐台处理主机：将 etcd 的清单移出静态 Pod 目录，等到 `crictl ps` 不再列出 etcd。'
+            : '逐台处理主机：运行 `systemctl stop barque-etcd`。',
           `如果两个路径尚未指向同一目录，先移走旧的 ${p.expected}（如有），再将 ${p.found} 挂载或移动到该位置。`,
           p.source === 'merge' ? `在 ${p.found} 留下指向它的符号链接，因为升级会按 \`merge\` 重新写入该设置。` : '',
           p.setting === 'data-dir' ? `将数据目录${p.topology === 'stacked' ? '及其卷' : ''}设为 ${p.expected}，` : '删除该设置，',
@@ -381,7 +381,7 @@ export const restoreProblems = {
         `nodes that joined after the backup and will re-register: ${list(joinedNodes) || 'none'}; ` +
         `nodes that were removed after the backup and stay removed: ${list(removedNodes) || 'none'}`,
       expected: 'the objects of the backup, on the current nodes',
-      remedies: [`The current etcd data is kept on each master until you delete it: ${list(previousDataPaths)}`],
+      remedies: [`The current etcd data is kept on each host until you delete it: ${list(previousDataPaths)}`],
     }),
     zh: ({ made: backupTime, joined: joinedNodes, gone: removedNodes, kept: previousDataPaths }) => ({
       what: { cli: `Kubernetes 中的全部内容将回到 ${backupTime} 的状态`, ui: 'Kubernetes 中的全部内容将回到备份时的状态' },
@@ -389,7 +389,7 @@ export const restoreProblems = {
         `备份之后加入并将重新注册的节点：${list(joinedNodes, '、') || '无'}；` +
         `备份之后移除、不会恢复的节点：${list(removedNodes, '、') || '无'}`,
       expected: '在当前节点上恢复备份中的对象',
-      remedies: [`当前数据保留在每台 master 上，确认后请自行删除：${list(previousDataPaths, '、')}`],
+      remedies: [`当前数据保留在每台主机上，确认后请自行删除：${list(previousDataPaths, '、')}`],
     }),
   }),
   // a master is excluded from the restore
@@ -424,42 +424,42 @@ export const restoreProblems = {
     retry: true,
     isNotice: true,
     en: () => ({
-      what: 'This master is excluded from the restore',
+      what: 'This host is excluded from the restore',
       found: 'The host is unreachable, or has no cluster files',
-      expected: 'The other masters start without this master, and its old etcd member cannot rejoin',
+      expected: 'The others start without this host, and its old etcd member cannot rejoin',
       remedies: [
-        'If possible, bring the master back online first, and start the restore again',
-        'Otherwise keep the master off the network until it is replaced or removed: it could form a quorum with other excluded masters and keep the old cluster running',
-        'After the restore, replace the excluded masters',
+        'If possible, bring the host back online first, and start the restore again',
+        'Otherwise keep the host off the network until it is replaced or removed: it could form a quorum with other excluded hosts and keep the old cluster running',
+        'After the restore, replace the excluded hosts',
       ],
     }),
     zh: () => ({
-      what: '此 master 不参与恢复',
+      what: '此主机不参与恢复',
       found: '无法连接，或主机上已没有集群的任何痕迹',
-      expected: '其他 master 将在没有它的情况下恢复；它原有的 etcd 成员无法再加入',
+      expected: '其他主机将在没有它的情况下恢复；它原有的 etcd 成员无法再加入',
       remedies: [
         '如果可以恢复该主机，请先恢复再重新开始',
-        '否则在替换或移除它之前请勿将其接入网络：它可能与其他未参与恢复的 master 一起以原集群继续运行',
-        '恢复完成后，替换未参与恢复的 master',
+        '否则在替换或移除它之前请勿将其接入网络：它可能与其他未参与恢复的主机一起以原集群继续运行',
+        '恢复完成后，替换未参与恢复的主机',
       ],
     }),
   }),
   'restore.still-running': kind<Record<string, never>>({
     retry: true,
     en: () => ({
-      what: 'A master excluded from the restore may still be running',
+      what: 'A host excluded from the restore may still be running',
       found: 'the node is Ready, or its etcd member is responding, or the member’s state could not be queried',
       expected:
-        'every master either included in the restore or powered off: otherwise a second cluster runs with different data (split brain)',
+        'every host of the control plane either included in the restore or powered off: otherwise a second cluster runs with different data (split brain)',
       remedies: [
-        'Restore SSH access to the master, and start a new restore',
-        'Or power off the master, wait a minute, and try again',
+        'Restore SSH access to the host, and start a new restore',
+        'Or power off the host, wait a minute, and try again',
       ],
     }),
     zh: () => ({
-      what: '有一台无法参与恢复的 master 可能仍在运行',
+      what: '有一台无法参与恢复的主机可能仍在运行',
       found: '其状态为 Ready，或其 etcd 成员有应答，或无法查询',
-      expected: 'master 要么参与恢复，要么已关机；否则它们会以另一份数据作为第二个集群继续运行',
+      expected: '控制平面的主机要么参与恢复，要么已关机；否则它们会以另一份数据作为第二个集群继续运行',
       remedies: ['恢复其 SSH 连接后重新开始恢复', '或将其关机，等待一分钟后重试'],
     }),
   }),

@@ -48,30 +48,30 @@ export const survivorProblems = {
   'restore.no-survivor': kind<{ masters: readonly string[]; latest: string }>({
     retry: true,
     en: (p) => ({
-      what: 'No reachable master has the cluster’s current etcd data',
+      what: 'No reachable host has the cluster’s current etcd data',
       found: `the data on ${list(p.masters)} is missing, unreadable, another cluster’s, or from before an earlier restore`,
-      expected: 'one master with the data that the cluster had last',
-      remedies: ['If another master or its disk can be brought back, do that first', restoreBackup.en(p.latest)],
+      expected: 'one host with the data that the cluster had last',
+      remedies: ['If another host or its disk can be brought back, do that first', restoreBackup.en(p.latest)],
     }),
     zh: (p) => ({
-      what: '可连接的 master 上都没有集群当前的 etcd 数据',
+      what: '可连接的主机上都没有集群当前的 etcd 数据',
       found: `${list(p.masters, '、')} 上的数据已丢失、无法读取、属于其他集群，或早于之前的一次恢复`,
-      expected: '至少一台 master 保有集群最后的数据',
-      remedies: ['如果还能找回其他 master 或其磁盘，请先找回', restoreBackup.zh(p.latest)],
+      expected: '至少一台主机保有集群最后的数据',
+      remedies: ['如果还能找回其他主机或其磁盘，请先找回', restoreBackup.zh(p.latest)],
     }),
   }),
   'restore.backup-newer': kind<{ name: string; backup: string; survivor: string }>({
     retry: false,
     en: (p) => ({
-      what: 'A backup is newer than the data of the surviving masters',
-      found: `revision ${p.survivor} on the masters, and ${p.backup} in the backup ${p.name}`,
+      what: 'A backup is newer than the data of the surviving members',
+      found: `revision ${p.survivor} on the hosts, and ${p.backup} in the backup ${p.name}`,
       expected: 'a survivor that followed the other etcd members until they were lost',
       remedies: [{ cli: `Run \`barque restore ${p.name}\``, ui: `Restore ${p.name} on the “Backups” page` }],
     }),
     zh: (p) => ({
-      what: '有一个备份比幸存 master 上的数据更新',
-      found: `master 上的 revision 为 ${p.survivor}，备份 ${p.name} 为 ${p.backup}`,
-      expected: '幸存的 master 在其他 etcd 成员丢失之前一直与其同步',
+      what: '有一个备份比幸存成员的数据更新',
+      found: `主机上的 revision 为 ${p.survivor}，备份 ${p.name} 为 ${p.backup}`,
+      expected: '幸存的成员在其他成员丢失之前一直与其同步',
       remedies: [{ cli: `执行 \`barque restore ${p.name}\``, ui: `在“备份”页面恢复 ${p.name}` }],
     }),
   }),
@@ -79,8 +79,8 @@ export const survivorProblems = {
     retry: false,
     en: () => ({
       what: 'The restore of a backup is unfinished',
-      found: 'it has already set a master’s etcd data aside',
-      expected: 'masters that still run on their own data',
+      found: 'it has already set a host’s etcd data aside',
+      expected: 'hosts that still run on their own data',
       remedies: [
         { cli: 'To finish it, run `barque resume`', ui: 'Finish it on the “Overview” page' },
         'If it began with a backup, that has the newer data: restore that one instead',
@@ -88,8 +88,8 @@ export const survivorProblems = {
     }),
     zh: () => ({
       what: '有一次备份恢复尚未完成',
-      found: '它已将某台 master 原有的 etcd 数据移开',
-      expected: '各 master 仍使用自己原有的数据',
+      found: '它已将某台主机原有的 etcd 数据移开',
+      expected: '各主机仍使用自己原有的数据',
       remedies: [
         { cli: '执行 `barque resume` 完成它', ui: '在“概览”页面完成它' },
         '如果它开始时生成了备份，较新的数据就在其中：可改为恢复该备份',
@@ -99,16 +99,16 @@ export const survivorProblems = {
   'restore.no-namespace': kind<Record<string, never>>({
     retry: true,
     en: () => ({
-      what: 'The master cannot create a network namespace, in which Barque reads its etcd member’s log',
+      what: 'The host cannot create a network namespace, in which Barque reads its etcd member’s log',
       found: '`unshare --net --mount true` fails',
       expected: 'the unshare command of util-linux, and a kernel that allows these namespaces',
-      remedies: ['Make that command work as root, and try again', 'Or take a backup from this master, and restore it'],
+      remedies: ['Make that command work as root, and try again', 'Or take a backup from this host, and restore it'],
     }),
     zh: () => ({
-      what: '该 master 无法创建网络命名空间，而 Barque 需要在其中读取 etcd 成员的日志',
+      what: '该主机无法创建网络命名空间，而 Barque 需要在其中读取 etcd 成员的日志',
       found: '`unshare --net --mount true` 执行失败',
       expected: '有 util-linux 的 unshare 命令，且内核允许创建这些命名空间',
-      remedies: ['使该命令能以 root 身份执行，然后重试', '或从该 master 生成备份，再恢复该备份'],
+      remedies: ['使该命令能以 root 身份执行，然后重试', '或从该主机生成备份，再恢复该备份'],
     }),
   }),
   // `behind`: by how many revisions the survivors are known to lag
@@ -122,14 +122,14 @@ export const survivorProblems = {
         'A write needs only a majority of the members. A minority may lack those of the last moments, or all since it was cut off. It may also have writes that were reported as failed',
       remedies: [
         'Afterwards, check the changes that were made just before the failure',
-        `The current etcd data is kept on each master until you delete it: ${list(p.kept)}`,
+        `The current etcd data is kept on each host until you delete it: ${list(p.kept)}`,
       ],
     }),
     zh: (p) => ({
       what: `etcd 将以 ${list(p.hosts, '、')} 上最新的数据重新启动，其中可能缺少最后的写入`,
       found: `${p.lost.length > 0 ? `缺少 ${list(p.lost, '、')}，` : ''}etcd 已失去多数${p.behind === '0' ? '' : `；这份数据比 Barque 上次看到的至少落后 ${p.behind} 个 revision`}`,
       expected: '写入只需多数成员确认。少数成员可能缺少最后片刻的写入，或缺少其断连之后的全部写入；也可能包含已报告为失败的写入',
-      remedies: ['恢复之后，请核对故障前不久所做的更改', `当前数据保留在每台 master 上，确认后请自行删除：${list(p.kept, '、')}`],
+      remedies: ['恢复之后，请核对故障前不久所做的更改', `当前数据保留在每台主机上，确认后请自行删除：${list(p.kept, '、')}`],
     }),
   }),
   // `survivor`: their revision; empty if a member does not answer
@@ -138,7 +138,7 @@ export const survivorProblems = {
     isNotice: true,
     en: (p) => ({
       what: `The etcd data on ${list(p.hosts)} ${p.survivor ? 'is' : 'may be'} newer than this backup`,
-      found: `revision ${p.backup} in the backup; ${p.survivor ? `${p.survivor} on the masters` : 'a master has a database, but its member does not answer'}`,
+      found: `revision ${p.backup} in the backup; ${p.survivor ? `${p.survivor} on the hosts` : 'a host has a database, but its member does not answer'}`,
       expected: 'This restore discards every write since the backup',
       remedies: [
         {
@@ -149,12 +149,12 @@ export const survivorProblems = {
     }),
     zh: (p) => ({
       what: `${list(p.hosts, '、')} 上的 etcd 数据${p.survivor ? '' : '可能'}比此备份更新`,
-      found: `备份的 revision 为 ${p.backup}；${p.survivor ? `master 上为 ${p.survivor}` : '有 master 保有数据库，但其成员无应答'}`,
+      found: `备份的 revision 为 ${p.backup}；${p.survivor ? `主机上为 ${p.survivor}` : '有主机保有数据库，但其成员无应答'}`,
       expected: '此次恢复会丢弃备份之后的全部写入',
       remedies: [
         {
           cli: '如需保留这些写入，请不要继续，改为执行不带备份名称的 `barque restore`',
-          ui: '如需保留这些写入，请取消，并在“概览”页面选择“从幸存 master 恢复…”',
+          ui: '如需保留这些写入，请取消，并在“概览”页面选择“从幸存成员恢复…”',
         },
       ],
     }),
@@ -195,7 +195,7 @@ export const survivorProblems = {
     retry: false,
     isNotice: true,
     en: (p) => ({
-      what: `Next, replace the masters that the restore left out: ${list(p.nodes)}`,
+      what: `Next, replace the hosts that the restore left out: ${list(p.nodes)}`,
       found: 'They are no longer etcd members',
       expected: 'Until they are replaced, the cluster tolerates fewer failures',
       remedies: [
@@ -207,7 +207,7 @@ export const survivorProblems = {
       ],
     }),
     zh: (p) => ({
-      what: `下一步：替换未参与恢复的 master ${list(p.nodes, '、')}`,
+      what: `下一步：替换未参与恢复的主机 ${list(p.nodes, '、')}`,
       found: '它们已不再是 etcd 成员',
       expected: '替换之前，集群能容忍的故障更少',
       remedies: [
