@@ -28,6 +28,8 @@ import commandLine from '../../../docs/reference/command-line.md?raw';
 import commandLineZh from '../../../docs/reference/command-line.zh-CN.md?raw';
 import downtime from '../../../docs/reference/downtime.md?raw';
 import downtimeZh from '../../../docs/reference/downtime.zh-CN.md?raw';
+import etcdHosts from '../../../docs/reference/etcd-hosts.md?raw';
+import etcdHostsZh from '../../../docs/reference/etcd-hosts.zh-CN.md?raw';
 import formats from '../../../docs/reference/formats.md?raw';
 import formatsZh from '../../../docs/reference/formats.zh-CN.md?raw';
 import glossary from '../../../docs/reference/glossary.md?raw';
@@ -74,6 +76,7 @@ const reference: Readonly<Record<string, LocalizedText>> = {
   requirements: { en: requirements, zh: requirementsZh },
   downtime: { en: downtime, zh: downtimeZh },
   networking: { en: networking, zh: networkingZh },
+  'etcd-hosts': { en: etcdHosts, zh: etcdHostsZh },
   applications: { en: applications, zh: applicationsZh },
   releases: { en: releases, zh: releasesZh },
   kubeconfigs: { en: kubeconfigs, zh: kubeconfigsZh },
