@@ -16,7 +16,7 @@ const stateExplanations: Readonly<Record<DisplayState, StateExplanation>> = {
     'The deployment is incomplete. kubeadm init has already started, so the cluster may contain data.',
     'Resume the deployment with the same settings.',
   ],
-  standing: ['All nodes are Ready, and etcd and the API server respond on every master.', 'There is nothing to do.'],
+  standing: ['All nodes are Ready, and every API server and etcd member responds.', 'There is nothing to do.'],
   unhealthy: [
     'The API works, but a health check fails.',
     'Fix the problems shown below and on the Nodes page, then check again.',
@@ -41,11 +41,11 @@ const stateExplanations: Readonly<Record<DisplayState, StateExplanation>> = {
   ],
   silent: [
     'The cluster was deployed, but is unavailable: no API server responds, etcd has no quorum, or no master is reachable.',
-    'Power on any masters that are off. Inspect etcd, containerd and the kubelet on the masters, then check again. Do not deploy a new cluster.',
+    'Power on any masters and etcd hosts that are off. Inspect etcd, containerd and the kubelet on them, then check again. Do not deploy a new cluster.',
   ],
   split: [
     'The masters belong to different clusters, or etcd’s data has reverted to an older revision.',
-    'Make no changes. Save an etcd snapshot from every master, then decide which data to keep.',
+    'Make no changes. Save an etcd snapshot from every member, then decide which data to keep.',
   ],
   foreign: ['Some hosts belong to another cluster.', 'Open the workspace of that cluster, or use other hosts.'],
 };
@@ -135,7 +135,7 @@ const en = {
   latestBackup: 'Last backup',
   deployFirst: 'To restore the lost cluster, first deploy a cluster to these hosts. Then choose a backup here.',
   scheduled: (at: string, host: string) => `Last scheduled backup: ${at}, on ${host}.`,
-  noScheduled: 'The masters have taken no scheduled backup yet.',
+  noScheduled: 'There is no scheduled backup yet.',
   scheduledUnknown: (hosts: string) => `Could not list the scheduled backups on ${hosts}: no response.`,
   overdue: 'overdue',
   fetchBackup: 'Download the latest scheduled backup…',
@@ -191,7 +191,7 @@ export const statusPageMessages = dictionary({
       ],
       begun: ['部署已开始，还没有完成，尚未执行 kubeadm init。', '修正问题后继续部署。'],
       founded: ['部署已开始，还没有完成，已执行 kubeadm init，可能已有数据。', '使用相同的设置继续部署。'],
-      standing: ['所有节点均就绪，每台 master 上的 etcd 和 API server 均有应答。', '无需处理。'],
+      standing: ['所有节点均就绪，每个 API server 和 etcd 成员均有应答。', '无需处理。'],
       unhealthy: ['API 可用，但有健康检查未通过。', '处理下方及“节点”页面标出的异常，然后重新检查。'],
       'shut-down': ['集群已按顺序正常停止。', '请启动集群。'],
       'upgrade-paused': ['集群可用，但各节点的版本可能不一致。', '请继续升级。'],
@@ -201,11 +201,11 @@ export const statusPageMessages = dictionary({
       'locked-out': ['没有 API server 接受 master 上的凭据，通常是证书已过期。', '为证书续期，并核对各主机的时钟。'],
       silent: [
         '集群曾部署完成，但目前没有应答：没有 API server 应答、etcd 多数成员不可用，或未能连接任何 master。',
-        '请启动已关机的 master，检查其上的 etcd、containerd 和 kubelet，然后重新检查。不要重新部署。',
+        '请启动已关机的 master 和 etcd 主机，检查其上的 etcd、containerd 和 kubelet，然后重新检查。不要重新部署。',
       ],
       split: [
         '各 master 不属于同一个集群，或 etcd 的数据比以前更旧。',
-        '不要做任何更改。先保存每台 master 的 etcd 快照，再决定保留哪份数据。',
+        '不要做任何更改。先保存每个 etcd 成员的快照，再决定保留哪份数据。',
       ],
       foreign: ['部分主机属于另一个集群。', '打开该集群的工作区，或换用其他主机。'],
     },
@@ -255,7 +255,7 @@ export const statusPageMessages = dictionary({
     latestBackup: '最近一次备份',
     deployFirst: '要恢复已丢失的集群，请先将其部署到这些主机，然后在此选择备份。',
     scheduled: (at, host) => `最新的定时备份：${at}，位于 ${host}`,
-    noScheduled: 'master 尚未生成定时备份。',
+    noScheduled: '尚未生成定时备份。',
     scheduledUnknown: (hosts) => `${hosts} 无应答，其上的定时备份情况未知。`,
     overdue: '已逾期',
     fetchBackup: '将最新的定时备份保存到本机…',

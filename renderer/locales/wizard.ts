@@ -91,9 +91,10 @@ const en = {
   satisfied: 'up to date',
   upToDate: (steps: number) => `${steps} ${steps === 1 ? 'step is' : 'steps are'} up to date`,
   shownHost: 'Host whose steps are shown',
-  nodeSummary: (masters: number, workers: number) =>
+  nodeSummary: (masters: number, etcdHosts: number, workers: number) =>
     [
       `${masters} ${masters === 1 ? 'master' : 'masters'}`,
+      ...(etcdHosts === 0 ? [] : [`${etcdHosts} etcd ${etcdHosts === 1 ? 'host' : 'hosts'}`]),
       ...(workers === 0 ? [] : [`${workers} ${workers === 1 ? 'worker' : 'workers'}`]),
     ].join(' + '),
   changes: 'Changes',
@@ -189,7 +190,12 @@ export const wizardMessages = dictionary({
     satisfied: '无需更改',
     upToDate: (steps) => `${steps} 个步骤无需更改`,
     shownHost: '显示哪台主机的步骤',
-    nodeSummary: (masters, workers) => [`${masters} 台 master`, ...(workers === 0 ? [] : [`${workers} 台 worker`])].join(' + '),
+    nodeSummary: (masters, etcdHosts, workers) =>
+      [
+        `${masters} 台 master`,
+        ...(etcdHosts === 0 ? [] : [`${etcdHosts} 台 etcd 主机`]),
+        ...(workers === 0 ? [] : [`${workers} 台 worker`]),
+      ].join(' + '),
     changes: '更改',
     preflight: '预检',
     preflightPassed: '通过',

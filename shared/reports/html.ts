@@ -47,6 +47,7 @@ export const drawReportTopology = ({ cluster, networks, nodes, endpointHosts = [
         address,
         addressV6,
         master: roles.includes('master'),
+        etcd: roles.includes('etcd'),
         state: 'planned',
       })),
       endpointHosts: endpointHosts.map(({ name, address }) =>

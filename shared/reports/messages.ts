@@ -9,7 +9,7 @@ interface ReportMessages {
   readonly value: string;
   readonly kubernetes: string;
   readonly endpoint: string;
-  readonly topology: (topology: string) => string;
+  readonly topology: (topology: string, etcdHosts: readonly string[]) => string;
   readonly pods: string;
   readonly services: string;
   readonly domain: string;
@@ -66,7 +66,7 @@ export const reportMessages: Readonly<Record<Language, ReportMessages>> = {
     value: 'Value',
     kubernetes: 'Kubernetes version',
     endpoint: 'API endpoint',
-    topology: (topology) => (topology === 'external' ? 'external, on the masters' : 'stacked'),
+    topology: (topology, hosts) => (topology === 'external' ? `external, on ${hosts.join(', ') || 'the masters'}` : 'stacked'),
     pods: 'Pod CIDR',
     services: 'Service CIDR',
     domain: 'DNS domain',
@@ -140,7 +140,10 @@ export const reportMessages: Readonly<Record<Language, ReportMessages>> = {
     value: '值',
     kubernetes: 'Kubernetes 版本',
     endpoint: 'API 地址',
-    topology: (topology) => (topology === 'external' ? '外部 etcd，位于各 master' : '堆叠（stacked）etcd'),
+    topology: (topology, hosts) =>
+      topology === 'external'
+        ? `外部 etcd，位于${hosts.length === 0 ? '各 master' : ` ${hosts.join('、')}`}`
+        : '堆叠（stacked）etcd',
     pods: 'Pod 网段',
     services: 'Service 网段',
     domain: 'DNS 域',

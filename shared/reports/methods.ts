@@ -146,8 +146,8 @@ export const checkMethods: Readonly<Record<string, Method>> = {
   },
   'cloud-setup': { en: ['Check whether nm-cloud-setup is enabled', 'Disabled'], zh: ['查看是否启用了 nm-cloud-setup', '未启用'] },
   'disk-speed': {
-    en: ['Measure fsync latency on new masters', '10 ms or less on average'],
-    zh: ['在新 master 上测量同步写入', '平均不超过 10 ms'],
+    en: ['Measure fsync latency on the hosts of new etcd members', '10 ms or less on average'],
+    zh: ['在新 etcd 成员的主机上测量同步写入', '平均不超过 10 ms'],
   },
   drift: {
     en: ['Check settings and binaries of existing nodes', 'No drift since the deployment'],
@@ -194,7 +194,7 @@ export const checkMethods: Readonly<Record<string, Method>> = {
     en: ['Look for privileged pods, when switching to strict hardening', 'None that Pod Security admission would reject'],
     zh: ['改为严格加固时，查找需要特权的 Pod', '没有会被拒绝的 Pod'],
   },
-  quorum: { en: ['Count the masters', 'An odd number, at least three'], zh: ['统计 master 数量', '奇数，至少三台'] },
+  quorum: { en: ['Count the etcd members', 'An odd number, at least three'], zh: ['统计 etcd 成员数量', '奇数，至少三个'] },
   'new-masters': {
     en: [
       'Check any masters that are being added to an existing cluster',
@@ -244,8 +244,8 @@ export const testMethods: Readonly<Record<string, Method>> = {
     zh: ['读取 DaemonSet 的状态', '所有节点均运行最新的 Pod'],
   },
   'etcd-health': {
-    en: ['Check the health of every member with etcdctl', 'One healthy member for each master'],
-    zh: ['用 etcdctl 查询每个成员的健康状态', '每台 master 对应一个健康的成员'],
+    en: ['Check the health of every member with etcdctl', 'Every member is healthy'],
+    zh: ['用 etcdctl 查询每个成员的健康状态', '每个成员均健康'],
   },
   'single-vip': {
     en: ['Look for the VIP on the NICs of every master', 'Exactly one master holds the VIP'],

@@ -17,7 +17,7 @@ const en = {
   unknownDate: 'not known to this version of Barque',
   backupSchedule: 'Scheduled etcd backups',
   schedule: (hours: number, retention: number) =>
-    `every ${hours === 1 ? 'hour' : `${hours} hours`}; each master keeps its last ${retention === 1 ? 'backup' : `${retention} backups`}`,
+    `every ${hours === 1 ? 'hour' : `${hours} hours`}; each etcd member keeps its last ${retention === 1 ? 'backup' : `${retention} backups`}`,
   noSchedule: 'none',
   renewals: 'Renewal dates',
   // `what`: the kind of certificate; `then`: the consequence of its expiry
@@ -103,7 +103,7 @@ export const recordMessages: Readonly<Record<Language, typeof en>> = {
     endOfSupport: '上游支持截止日期',
     unknownDate: '此版本的 Barque 尚无该日期',
     backupSchedule: 'etcd 定时备份',
-    schedule: (hours, retention) => `每 ${hours} 小时一次，每台 master 保留最近 ${retention} 份`,
+    schedule: (hours, retention) => `每 ${hours} 小时一次，每个 etcd 成员保留最近 ${retention} 份`,
     noSchedule: '未启用',
     renewals: '续期日期',
     renewalColumns: { what: '证书', renewBy: '续期期限', until: '最早到期', owner: '负责人', then: '过期的后果' },

@@ -135,7 +135,7 @@ export function reportText(report: Report, language: Language, frontEnd: FrontEn
           [msg.kubernetes, cluster.kubernetes],
           [recordMsg.endOfSupport, endOfSupport],
           [msg.endpoint, cluster.endpoint],
-          ['etcd', msg.topology(cluster.etcd)],
+          ['etcd', msg.topology(cluster.etcd, listEtcdHosts(report))],
           [recordMsg.backupSchedule, backupSchedule],
           [recordMsg.cni, networks.plugin[language]],
           [msg.pods, networks.pods],
@@ -370,3 +370,7 @@ const stepTable = (steps: readonly StepState[], at: number, language: Language):
 };
 
 const formatSeconds = (milliseconds: number): string => `${(milliseconds / 1000).toFixed(1)} s`;
+
+/** The nodes with the role `etcd`; none if the masters run it. */
+export const listEtcdHosts = ({ nodes }: Pick<Report, 'nodes'>): string[] =>
+  nodes.filter(({ roles }) => roles.includes('etcd')).map(({ name }) => name);

@@ -25,3 +25,11 @@ describe('the shutdown and start instructions', () => {
     expect(second).not.toContain('barque-etcd');
   });
 });
+
+test('etcd hosts are shut down last, and take the snapshot', () => {
+  const spec = buildTestSpec();
+  const nodes = spec.nodes.map((node, i) => (i === 0 ? { ...node, roles: ['etcd' as const] } : node));
+  const text = sheetMarkdown(buildShutdownSheet({ ...spec, nodes }, false, 'en'));
+  expect(text.indexOf('| etcd |')).toBeGreaterThan(text.lastIndexOf('| master |'));
+  expect(text).toContain('On one etcd host');
+});

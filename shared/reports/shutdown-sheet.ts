@@ -3,7 +3,8 @@ import type { Language } from '../model/language.ts';
 import { etcdClientPki } from '../operations/planner/etcd.ts';
 import { practiceLabels } from '../bundle/practice/labels.ts';
 import { etcdctl } from '../plan/resources/health-check.ts';
-import type { ClusterSpec } from '../spec/cluster-spec.ts';
+import type { ClusterSpec, NodeSpec } from '../spec/cluster-spec.ts';
+import { hasEtcdRole, wantsMember } from '../spec/roles.ts';
 
 /** A block of the page, which both Markdown and Word can render. */
 export type SheetPart =
@@ -20,8 +21,11 @@ export interface Sheet {
 /** Builds a printable page for the server rack: how to shut down and start the cluster, with and without Barque. */
 export function buildShutdownSheet(spec: ClusterSpec, isSimulated: boolean, language: Language): Sheet {
   const msg = messages[language];
-  const isMaster = ({ roles }: ClusterSpec['nodes'][number]) => roles.includes('master');
-  const shutdownOrder = [...spec.nodes.filter((node) => !isMaster(node)), ...spec.nodes.filter(isMaster)];
+  // API servers need etcd to stop cleanly
+  const rank = (node: NodeSpec): number => (wantsMember(spec, node) ? 2 : Number(node.roles.includes('master')));
+  const shutdownOrder = spec.nodes.toSorted((a, b) => rank(a) - rank(b));
+  const rolesOf = ({ roles }: NodeSpec): string => roles.filter((role) => role !== 'worker').join(', ') || 'worker';
+  const members = hasEtcdRole(spec) ? msg.etcdHosts : msg.masters;
   return {
     title: msg.title(spec.name),
     parts: [
@@ -32,10 +36,10 @@ export function buildShutdownSheet(spec: ClusterSpec, isSimulated: boolean, lang
       { text: msg.order },
       {
         head: ['', msg.name, msg.address, msg.role],
-        rows: shutdownOrder.map((node, index) => [`${index + 1}`, node.name, node.address, isMaster(node) ? 'master' : 'worker']),
+        rows: shutdownOrder.map((node, index) => [`${index + 1}`, node.name, node.address, rolesOf(node)]),
       },
       { heading: msg.shutDown },
-      { text: msg.save },
+      { text: members.save },
       { commands: [`${layout.bin}/${etcdctl(etcdClientPki(spec, layout))} snapshot save /root/before-shutdown.db`] },
       { text: msg.stop },
       { commands: ['systemctl stop kubelet', `${ctr} tasks ls -q | xargs -r -n 1 ${ctr} tasks kill`, `${ctr} tasks ls -q`] },
@@ -47,7 +51,7 @@ export function buildShutdownSheet(spec: ClusterSpec, isSimulated: boolean, lang
       { text: msg.stopped },
       {
         commands: [
-          ...(spec.etcd.topology === 'external' ? [`systemctl start --no-block barque-etcd  # ${msg.mastersOnly}`] : []),
+          ...(spec.etcd.topology === 'external' ? [`systemctl start --no-block barque-etcd  # ${members.only}`] : []),
           'systemctl start --no-block kubelet',
         ],
       },
@@ -68,13 +72,13 @@ const messages = {
     address: 'Address',
     role: 'Role',
     shutDown: 'Shut down without Barque, as root on the hosts',
-    save: '1. On one master, take an etcd snapshot. Copy the file to another machine:',
     stop: '2. On every host, stop all containers. Repeat the last command until it prints nothing, for up to a minute:',
     off: '3. When the containers have stopped on all hosts, power them off:',
     start: 'Start',
     on: 'Power on all hosts. All services start automatically. After a few minutes all nodes must be Ready. On a master:',
     stopped: 'On a host whose containers were stopped but that was not powered off:',
-    mastersOnly: 'only on masters',
+    masters: { save: '1. On one master, take an etcd snapshot. Copy the file to another machine:', only: 'only on masters' },
+    etcdHosts: { save: '1. On one etcd host, take a snapshot. Copy the file to another machine:', only: 'only on etcd hosts' },
   },
   zh: {
     title: (cluster: string) => `停机与启动：${cluster}`,
@@ -85,13 +89,13 @@ const messages = {
     address: '地址',
     role: '角色',
     shutDown: '没有 Barque 时停机（在各主机上以 root 执行）',
-    save: '1. 在一台 master 上备份集群数据，并将文件复制到其他机器：',
     stop: '2. 在每台主机上终止所有容器。重复执行最后一条命令，直到没有输出，最多等待一分钟：',
     off: '3. 所有主机都完成后，关闭主机：',
     start: '启动',
     on: '为所有主机开机，其余均自动启动。几分钟后所有节点应为 Ready。在一台 master 上查看：',
     stopped: '如果主机只是停止了服务而没有关机：',
-    mastersOnly: '仅在 master 上',
+    masters: { save: '1. 在一台 master 上备份集群数据，并将文件复制到其他机器：', only: '仅在 master 上' },
+    etcdHosts: { save: '1. 在一台 etcd 主机上备份集群数据，并将文件复制到其他机器：', only: '仅在 etcd 主机上' },
   },
 } as const;
 

@@ -117,3 +117,9 @@ test('a replacement that stopped before it changed anything is forgotten once it
   expect(kinds(healthy, stopped)).toEqual([]);
   expect(kinds(withFindings(healthy, unfinished('leave', 'removal')), stopped)).toEqual(['unfinished']);
 });
+
+test('members that are left on the masters are moved, after any fault, and an interrupted move is one step', () => {
+  const pending = buildFinding(problem('etcd.move-pending', { hosts: ['m1'] }), { severity: 'advice' });
+  expect(kinds(withFindings(healthy, stoppedKubelet, pending))).toEqual(['repair', 'move-etcd']);
+  expect(kinds(withFindings(healthy, pending, unfinished('move-etcd', 'etcd-members')))).toEqual(['unfinished']);
+});

@@ -271,8 +271,8 @@ export const operationDefinitions: readonly CommandDefinition[] = [
     {
       commandName: 'restore',
       about: {
-        en: 'continue from the surviving master after etcd has lost its quorum, or restore a backup; to also roll back an upgrade, pass the earlier bundle',
-        zh: 'etcd 失去多数后从幸存的 master 继续，或恢复指定的备份；指定旧离线包时同时回退升级',
+        en: 'continue from the surviving member after etcd has lost its quorum, or restore a backup; to also roll back an upgrade, pass the earlier bundle',
+        zh: 'etcd 失去多数后从幸存的成员继续，或恢复指定的备份；指定旧离线包时同时回退升级',
       },
       operand: { name: { en: 'BACKUP', zh: '备份' } },
       operandOptional: true,

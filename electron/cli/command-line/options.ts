@@ -205,8 +205,8 @@ export const options = define({
   },
   fetch: {
     about: {
-      en: 'download the latest scheduled backup from the masters instead of taking a new one',
-      zh: '取回 master 上最新的定时备份，不新建备份',
+      en: 'download the latest scheduled backup from etcd’s hosts instead of taking a new one',
+      zh: '取回 etcd 所在主机上最新的定时备份，不新建备份',
     },
   },
   snapshot: {

@@ -92,8 +92,8 @@ export const logs: Command = async ({ arguments: args, console, signal }) => {
   const { node, service } = target;
   if (service !== undefined) return print(node, { service });
   const containers = await listLoggedContainers(access, node, signal);
-  const isMaster = access.hosts.some((host) => host.name === node && host.isMaster);
-  const services = listServices(isMaster);
+  const { isMaster = false, hasMember = false } = access.hosts.find(({ name }) => name === node) ?? {};
+  const services = listServices({ master: isMaster, etcd: hasMember });
   const heading = { en: ['LOG', 'CONTAINER'], zh: ['日志', '容器'] }[console.language];
   const rows = [
     ...services.map((one) => [one]),

@@ -71,7 +71,7 @@ export const nodeReplace: Command = async (invocation) => {
 };
 
 /**
- * `barque restore`, from a backup or else from the surviving masters. Given an older bundle, it first resets the cluster and redeploys that bundle's version. Rerunning the
+ * `barque restore`, from a backup or else from the surviving members. Given an older bundle, it first resets the cluster and redeploys that bundle's version. Rerunning the
  * command resumes the restore.
  */
 export const restore: Command = async (invocation) => {

@@ -12,6 +12,7 @@ import { redactSecretLike } from '../reports/support/redact-patterns.ts';
 import { type Mask, maskError } from '../workspace/journal/mask.ts';
 import { readRecord } from '../workspace/record.ts';
 import type { Workspace } from '../workspace/workspace.ts';
+import { wantsMember } from '../../../shared/spec/roles.ts';
 
 export interface DiagnosedHost {
   readonly node: Node;
@@ -25,7 +26,12 @@ type WithHost = <T>(host: string, signal: AbortSignal, work: (host: DiagnosedHos
 /** Access to a cluster for reading its objects and logs. */
 export interface Diagnostics {
   /** `hostname` is a host's name in Kubernetes. */
-  readonly hosts: readonly { readonly name: string; readonly hostname: string | undefined; readonly isMaster: boolean }[];
+  readonly hosts: readonly {
+    readonly name: string;
+    readonly hostname: string | undefined;
+    readonly isMaster: boolean;
+    readonly hasMember: boolean;
+  }[];
   /** The namespaces of the system's pods. */
   readonly systemNamespaces: readonly string[];
   /** Runs work on one host, and connects to no other. @throws {ProblemError} `ssh.*`, `node.*`, `leave.unknown` */
@@ -58,9 +64,14 @@ export function requireNode({ nodes }: ClusterSpec, name: string): NodeSpec {
 async function hostsOfSpec({ workspace, connectOptions }: Access, spec: ClusterSpec): Promise<Hosts> {
   // logs are needed most when something is damaged
   const record = await readRecord(workspace.dir).catch(() => undefined);
-  const hostnames = new Map(record?.nodes.map(({ name, hostname }) => [name, hostname]));
+  const identities = new Map(record?.nodes.map((identity) => [identity.name, identity]));
   return {
-    hosts: spec.nodes.map(({ name, roles }) => ({ name, hostname: hostnames.get(name), isMaster: roles.includes('master') })),
+    hosts: spec.nodes.map(({ name, roles }) => ({
+      name,
+      hostname: identities.get(name)?.hostname,
+      isMaster: roles.includes('master'),
+      hasMember: identities.get(name)?.etcd ?? wantsMember(spec, { roles }),
+    })),
     systemNamespaces: [...new Set(['kube-system', ...resolveNetwork(spec.network.plugin).namespaces])],
     connect: (host, signal, work) =>
       withFleet({ ...spec, nodes: [requireNode(spec, host)] }, connectOptions, signal, ({ nodes, unreachable }) => {
@@ -85,7 +96,12 @@ async function adoptedHosts({ workspace, connectOptions }: Access): Promise<Host
   ]);
   const record = await requireRecord(workspace);
   return {
-    hosts: record.hosts.map(({ name, roles }) => ({ name, hostname: name, isMaster: roles.includes('master') })),
+    hosts: record.hosts.map(({ name, roles }) => ({
+      name,
+      hostname: name,
+      isMaster: roles.includes('master'),
+      hasMember: roles.includes('etcd'),
+    })),
     systemNamespaces: ['kube-system'],
     connect: async (host, signal, work) => {
       const entry = record.hosts.find(({ name }) => name === host);

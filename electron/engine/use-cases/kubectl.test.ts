@@ -53,7 +53,7 @@ function clusterWith(...servers: readonly string[]): Diagnostics {
   Object.assign(node, { openDial: () => Promise.resolve(dial) });
   const logs = { layout: node.layout, directory: '', isStacked: true };
   return {
-    hosts: servers.map((name) => ({ name, hostname: name, isMaster: true })),
+    hosts: servers.map((name) => ({ name, hostname: name, isMaster: true, hasMember: true })),
     systemNamespaces: [],
     withHost: (server, _, work) => work({ node, server, logs }),
     maskSecrets: (text) => text,

@@ -35,7 +35,7 @@ const lists = {
 async function describeHosts(held: Readonly<Record<string, readonly { readonly digest: string }[] | undefined>>) {
   const { site, unreachable } = await describeSite(
     {
-      hosts: Object.keys(held).map((name) => ({ name, hostname: name, isMaster: name === 'm1' })),
+      hosts: Object.keys(held).map((name) => ({ name, hostname: name, hasMember: false, isMaster: name === 'm1' })),
       withHost: (host, _, work) => {
         const blobs = held[host];
         if (!blobs) throw new ProblemError(problem('app.api-failed', {}, { host }));

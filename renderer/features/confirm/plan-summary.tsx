@@ -25,6 +25,7 @@ export const PlanSummary = memo(function PlanSummary({
   // a `satisfied` step is already up to date
   const pendingSteps = steps.filter(({ satisfied }) => !satisfied);
   const masters = nodes.filter(({ roles }) => roles.includes('master')).length;
+  const etcdHosts = nodes.filter(({ roles }) => roles.includes('etcd') && !roles.includes('master')).length;
   const accepted = warnings.filter(({ severity }) => severity === 'blocker').length;
   const [now] = useState(() => new Date());
   // as the checks' page counts them
@@ -39,7 +40,7 @@ export const PlanSummary = memo(function PlanSummary({
       facts={[
         [handoverLabels.kubernetes, kubernetes.version],
         [handoverLabels.endpoint, `${endpoint.address}:${endpoint.port}`],
-        [handoverLabels.nodes, messages.nodeSummary(masters, nodes.length - masters)],
+        [handoverLabels.nodes, messages.nodeSummary(masters, etcdHosts, nodes.length - masters - etcdHosts)],
         [messages.changes, messages.changeSummary(...countChanges(pendingSteps))],
         [messages.preflight, <span key="result">{preflight.join(' · ')}</span>],
       ]}

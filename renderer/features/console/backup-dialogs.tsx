@@ -49,8 +49,8 @@ const deletionImpact: Impact = {
     zh: '该备份。之后无法再将集群恢复或回退到该备份。',
   },
   kept: {
-    en: 'All other backups, including the scheduled backups on the masters. The key that decrypts downloaded copies is also kept.',
-    zh: '其他备份、master 上的定时备份，以及用于打开已下载副本的密钥。',
+    en: 'All other backups, including the scheduled backups on the hosts. The key that decrypts downloaded copies is also kept.',
+    zh: '其他备份、主机上的定时备份，以及用于打开已下载副本的密钥。',
   },
   seconds: 0,
   risk: 'data-loss',

@@ -19,7 +19,7 @@ import { isExpectedToRun, severityTones, type Tone } from './tones.ts';
 /** With more masters their cards wrap, and no line can lead to each. */
 const maxMastersInRow = 5;
 
-/** The picture of a cluster: the endpoint, the masters with etcd, the network and the workers, each with its faults. */
+/** The picture of a cluster: the endpoint, the control plane, the network and the workers, each with its faults. */
 export const ClusterMap = memo(function ClusterMap({
   status,
   isStale,
@@ -29,25 +29,35 @@ export const ClusterMap = memo(function ClusterMap({
 }) {
   const { map } = useMessages(overviewMessages);
   const model = useMemo(() => buildMapModel(status, isStale), [status, isStale]);
-  const { masters, parts } = model;
+  const { masters, etcdHosts, parts } = model;
+  const title = etcdHosts.length > 0 ? map.controlPlane : map.masters;
   const [healthy = 0, unknown = 0] = ['healthy', 'unknown'].map((one) => status.etcd.filter(({ state }) => state === one).length);
   return (
     <section className="panel cluster-map" aria-label={map.title}>
       <Endpoint status={status} findings={parts.endpoint} />
       <EndpointHosts status={status} byHost={model.byHost} />
-      <div className="plane" role="group" aria-label={map.masters}>
+      <div className="plane" role="group" aria-label={title}>
         <div className={masters.length > maxMastersInRow ? 'hosts wrapped' : 'hosts fan'}>
           {masters.map((host) => (
             <div key={host.name} className="branch">
               <HostCard host={host} holdsVip={status.vip?.holders.includes(host.name) === true}>
-                <MasterParts host={host.name} status={status} />
+                <ControlPlaneParts host={host.name} status={status} />
               </HostCard>
             </div>
           ))}
         </div>
+        {etcdHosts.length > 0 && (
+          <div className="hosts members">
+            {etcdHosts.map((host) => (
+              <HostCard key={host.name} host={host}>
+                <ControlPlaneParts host={host.name} status={status} />
+              </HostCard>
+            ))}
+          </div>
+        )}
         <div className="etcd" role="group" aria-label="etcd">
           <span className="name">
-            <Icon name="database" /> {map.masters}{' '}
+            <Icon name="database" /> {title}{' '}
             <span className="quiet">
               {map.members(healthy, status.etcd.length)}
               {unknown > 0 && map.unknownMembers(unknown)}
@@ -159,13 +169,13 @@ function HostCard({
   );
 }
 
-/** A master's API server and etcd member. */
-function MasterParts({ host, status }: { readonly host: string; readonly status: ClusterStatus }) {
+/** A host's API server and etcd member, as far as it has them. */
+function ControlPlaneParts({ host, status }: { readonly host: string; readonly status: ClusterStatus }) {
   const messages = useMessages(statusPageMessages);
-  const api = status.apiServers.find((one) => one.host === host)?.state ?? 'unknown';
-  const member = status.etcd.find((one) => one.host === host) ?? { host, state: 'unknown' };
-  const alarms = alarmsOf(member);
-  const isLeader = member.state === 'healthy' && member.leads;
+  const api = status.apiServers.find((one) => one.host === host)?.state;
+  const member = status.etcd.find((one) => one.host === host);
+  const alarms = member ? alarmsOf(member) : [];
+  const isLeader = member?.state === 'healthy' && member.leads;
   const part = (name: string, isGood: boolean, isUnknown: boolean, text: string) => (
     <small className="pair">
       <span>{name}</span>
@@ -176,13 +186,14 @@ function MasterParts({ host, status }: { readonly host: string; readonly status:
   );
   return (
     <div className="parts">
-      {part(messages.apiServer, api === 'answers', api === 'unknown', messages.apis[api])}
-      {part(
-        'etcd',
-        member.state === 'healthy',
-        member.state === 'unknown',
-        alarms.length > 0 ? messages.alarm(alarms.join(', ')) : isLeader ? messages.leader : messages.members[member.state],
-      )}
+      {api && part(messages.apiServer, api === 'answers', api === 'unknown', messages.apis[api])}
+      {member &&
+        part(
+          'etcd',
+          member.state === 'healthy',
+          member.state === 'unknown',
+          alarms.length > 0 ? messages.alarm(alarms.join(', ')) : isLeader ? messages.leader : messages.members[member.state],
+        )}
     </div>
   );
 }

@@ -20,7 +20,7 @@ import { isExpectedToRun } from './tones.ts';
 import { pageMessages } from './words.ts';
 import { endpointHostTypeOfHost } from '../../../shared/spec/endpoint-hosts.ts';
 
-/** The state of each master's API server and etcd member, the VIP's holder, and any endpoint hosts (dedicated load balancers). */
+/** The state of each API server and etcd member, the VIP's holder, and any endpoint hosts (dedicated load balancers). */
 export function ControlPlane({ status }: { readonly status: ClusterStatus }) {
   const messages = useMessages(statusPageMessages);
   const language = useLanguage();
@@ -28,7 +28,7 @@ export function ControlPlane({ status }: { readonly status: ClusterStatus }) {
   const { etcd, apiServers, vip, state } = status;
   const { etcdDetails } = useMessages(pageMessages);
   const [showsDetails, setShowsDetails] = useState(false);
-  // an adopted cluster may have etcd on hosts of its own
+  // etcd may have hosts of its own
   const rows: (MemberStatus | Pick<MemberStatus, 'host'>)[] = [
     ...apiServers.filter(({ host }) => !etcd.some((one) => one.host === host)).map(({ host }) => ({ host })),
     ...etcd,

@@ -14,6 +14,8 @@ type Part = 'endpoint' | 'etcd' | 'network' | 'cluster';
 
 export interface MapModel {
   readonly masters: readonly MapHost[];
+  /** The nodes with a member that are no masters. */
+  readonly etcdHosts: readonly MapHost[];
   readonly workers: readonly MapHost[];
   /** The workers that get a card: all if they are few, else the first of those that need attention, the worst first. */
   readonly featured: readonly MapHost[];
@@ -73,13 +75,19 @@ export function buildMapModel(status: ClusterStatus, isStale: boolean): MapModel
     return { name, address: nodeAddress, state, isCordoned, tone, findings };
   });
   const masterNames = new Set(status.apiServers.map(({ host }) => host));
-  const workers = hosts.filter(({ name }) => !masterNames.has(name));
+  const memberNames = new Set(status.etcd.map(({ host }) => host));
+  const {
+    masters = [],
+    etcdHosts = [],
+    workers = [],
+  } = Object.groupBy(hosts, ({ name }) => (masterNames.has(name) ? 'masters' : memberNames.has(name) ? 'etcdHosts' : 'workers'));
   const troubled = workers
     .filter(({ tone, isCordoned }) => tone === 'bad' || tone === 'warn' || isCordoned)
     .toSorted((a, b) => toneOrder.indexOf(a.tone) - toneOrder.indexOf(b.tone));
   const areFew = workers.length <= maxWorkerCards.all;
   return {
-    masters: hosts.filter(({ name }) => masterNames.has(name)),
+    masters,
+    etcdHosts,
     workers,
     featured: areFew ? workers : troubled.slice(0, maxWorkerCards.troubled),
     unlisted: areFew ? 0 : Math.max(0, troubled.length - maxWorkerCards.troubled),

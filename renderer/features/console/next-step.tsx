@@ -77,6 +77,7 @@ export function StepButton({ step, variant }: { readonly step: NextStep; readonl
   const { banner: workloads } = useMessages(diagnosticsMessages);
   const language = useLanguage();
   const { dir, name: cluster } = useCluster(({ summary }) => summary);
+  const bundle = useCluster(({ draft }) => draft.bundle);
   const { refresh } = useLiveStatus();
   const nodes = 'nodes' in step ? step.nodes : [];
   const [node = ''] = nodes;
@@ -91,12 +92,20 @@ export function StepButton({ step, variant }: { readonly step: NextStep; readonl
     </OperationButton>
   );
   const move = button(messages.move, () => ({ operation: 'move' }));
+  const moveEtcd = button(operationButtonLabel('move-etcd', language), (requestedAt) => ({
+    operation: 'move-etcd',
+    requestedAt,
+    bundle,
+    accepted: [],
+  }));
   const finish = ({ change, isLatestRun }: UnfinishedStep) =>
     isLatestRun
       ? link(toRun, 'deploy')
       : change === 'addresses'
         ? move
-        : link(buttons.finish, pagesByChange[change] ?? 'history');
+        : change === 'etcd-members'
+          ? moveEtcd
+          : link(buttons.finish, pagesByChange[change] ?? 'history');
   if (step.kind === 'unfinished') return finish(step);
   const inspect = link(messages.inspect, 'node-status', nodes.length === 1 ? node : undefined);
   const all: Readonly<Record<typeof step.kind, ReactNode>> = {
@@ -105,6 +114,7 @@ export function StepButton({ step, variant }: { readonly step: NextStep; readonl
     restore: button(buttons.restore, (requestedAt) => ({ operation: 'restore', requestedAt, cluster })),
     start: button(operationButtonLabel('start', language), () => ({ operation: 'start' })),
     move,
+    'move-etcd': moveEtcd,
     'finish-replacement': link(messages.next.confirm, 'confirm'),
     'resume-upgrade': <ResumeUpgrade variant={variant} />,
     renew: button(messages.renew, () => ({ operation: 'renew', isResume: false })),

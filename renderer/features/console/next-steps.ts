@@ -19,7 +19,7 @@ export interface UnfinishedStep {
 }
 
 /** `run`: open the latest run. `findings`: there are faults for which Barque has no operation. */
-type PlainKind = 'run' | 'deploy' | 'move' | 'findings' | 'rotation' | 'extend-ca' | 'workloads' | 'apply';
+type PlainKind = 'run' | 'deploy' | 'move' | 'findings' | 'rotation' | 'extend-ca' | 'move-etcd' | 'workloads' | 'apply';
 
 export type NextStep = Advice | UnfinishedStep | { readonly kind: PlainKind };
 
@@ -31,7 +31,7 @@ export interface Situation extends Pick<ClusterSummary, 'stage' | 'run'> {
   readonly hasFailingWorkloads: boolean;
 }
 
-const routineKinds: readonly NextStep['kind'][] = ['uncordon', 'back-up', 'upgrade', 'apply', 'update'];
+const routineKinds: readonly NextStep['kind'][] = ['uncordon', 'back-up', 'upgrade', 'apply', 'update', 'move-etcd'];
 
 /** Whether a step is ordinary upkeep, and addresses no failure. */
 export const isRoutine = ({ kind }: NextStep): boolean => routineKinds.includes(kind);
@@ -81,6 +81,7 @@ export function chooseNextSteps(situation: Situation): NextStep[] {
     ...stepIf(isStopped && !interrupted.some(({ isLatestRun }) => isLatestRun), 'run'),
     ...stepIf(isRotating && interrupted.every(({ change }) => change !== 'ca-keys'), 'rotation'),
     ...stepIf(has('health.authority-expiring') && !isRotating, 'extend-ca'),
+    ...stepIf(has('etcd.move-pending') && interrupted.every(({ change }) => change !== 'etcd-members'), 'move-etcd'),
     ...stepIf(hasFailingWorkloads, 'workloads'),
     ...stepIf(hasPendingChanges, 'apply'),
     ...advice.filter(isUpkeep),

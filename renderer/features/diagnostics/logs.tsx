@@ -43,7 +43,8 @@ function NodeLogs({ host: { name: node, roles = [] }, nodes }: { readonly host: 
   const [attempt, setAttempt] = useState(0);
   const [containers, setContainers] = useState<readonly ContainerName[]>([]);
   const [container, setContainer] = useState<ContainerName | undefined>(undefined);
-  const services = listServices(roles.includes('master'));
+  const hasMember = useLiveStatus().snapshot?.status.etcd.some(({ host }) => host === node) === true;
+  const services = listServices({ master: roles.includes('master'), etcd: hasMember });
   const [service, setService] = useState<(typeof services)[number]>('kubelet');
   const [previous, setPrevious] = useState(false);
   // read when the list is opened, so that it is current

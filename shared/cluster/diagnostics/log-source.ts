@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import type { ControlPlaneRoles } from '../../spec/roles.ts';
 import { type ServiceLog, serviceLogs } from '../node-details.ts';
 import { objectName } from './failures.ts';
 
@@ -18,5 +19,5 @@ export type LogSource = z.infer<typeof logSource>;
 export const formatContainerName = ({ namespace, pod, container }: ContainerName): string => `${namespace}/${pod}/${container}`;
 
 /** The services whose logs a node has. */
-export const listServices = (isMaster: boolean): ServiceLog[] =>
-  serviceLogs.filter((one) => isMaster || (one !== 'etcd' && one !== 'kube-apiserver'));
+export const listServices = ({ master, etcd }: ControlPlaneRoles): ServiceLog[] =>
+  serviceLogs.filter((one) => (one !== 'etcd' || etcd) && (one !== 'kube-apiserver' || master));

@@ -1,11 +1,11 @@
 import type { JsonObject } from '../../model/merge.ts';
 import { type HostLayout, manifestPath } from '../../model/host-layout.ts';
+import type { ControlPlaneRoles } from '../../spec/roles.ts';
 import type { ScannedItem } from './scan.ts';
 
 /** The files and settings that were read on a node. */
-export interface NodeScanData {
+export interface NodeScanData extends ControlPlaneRoles {
   readonly host: string;
-  readonly master: boolean;
   /** Files and directories by their paths; undefined where there is none. */
   readonly files: ReadonlyMap<string, { readonly mode: number; readonly uid: number; readonly gid: number } | undefined>;
   /** The flags of each component, by its name; absent for a component that does not run here. */
@@ -17,7 +17,7 @@ type Result = Pick<ScannedItem, 'subject' | 'state' | 'found' | 'wanted'>;
 /** A check of the CIS Kubernetes Benchmark; `id` is its number there. */
 interface Item {
   readonly id: string;
-  readonly on: 'masters' | 'nodes';
+  readonly on: 'masters' | 'members' | 'nodes';
   readonly check: (data: NodeScanData) => Result | undefined;
 }
 
@@ -79,7 +79,7 @@ const hasOnlyStrongCiphers: Predicate = (value) =>
 
 const flag = (id: string, component: string, name: string, wanted: string, passes: Predicate): Item => ({
   id,
-  on: 'masters',
+  on: component === 'etcd' ? 'members' : 'masters',
   check: ({ flags }) => {
     const settings = flags.get(component);
     return settings && result(`${component} --${name}`, settings.get(name), wanted, passes(settings.get(name)));
@@ -127,9 +127,9 @@ export const buildBenchmarkItems = ({ layout, etcdData, cni }: ScanPaths): reado
   ...file('masters', '1.1.1', '1.1.2', manifestPath(layout, api)),
   ...file('masters', '1.1.3', '1.1.4', manifestPath(layout, controllerManager)),
   ...file('masters', '1.1.5', '1.1.6', manifestPath(layout, scheduler)),
-  ...file('masters', '1.1.7', '1.1.8', manifestPath(layout, 'etcd')),
+  ...file('members', '1.1.7', '1.1.8', manifestPath(layout, 'etcd')),
   ...file('nodes', '1.1.9', '1.1.10', cni),
-  ...file('masters', '1.1.11', '1.1.12', etcdData, 0o700),
+  ...file('members', '1.1.11', '1.1.12', etcdData, 0o700),
   ...file('masters', '1.1.13', '1.1.14', layout.adminConf),
   ...file('masters', '1.1.15', '1.1.16', layout.schedulerConf),
   ...file('masters', '1.1.17', '1.1.18', layout.controllerManagerConf),
@@ -190,7 +190,7 @@ export const buildBenchmarkItems = ({ layout, etcdData, cni }: ScanPaths): reado
 /** Evaluates every item for a node, in the benchmark's order. Omits items for which there is no data. */
 export const evaluateBenchmark = (data: NodeScanData, paths: ScanPaths): ScannedItem[] =>
   buildBenchmarkItems(paths)
-    .filter(({ on }) => on === 'nodes' || data.master)
+    .filter(({ on }) => ({ masters: data.master, members: data.etcd, nodes: true })[on])
     .flatMap(({ id, check }) => {
       const found = check(data);
       return found === undefined ? [] : [{ host: data.host, id, ...found }];

@@ -17,6 +17,7 @@ function masterWith(flags: readonly string[], mode = 0o600): NodeScanData {
   return {
     host: 'm1',
     master: true,
+    etcd: true,
     files: new Map([['/etc/kubernetes/admin.conf', { mode, uid: 0, gid: 0 }]]),
     flags: new Map([
       ['kube-apiserver', parseManifestFlags(manifest) ?? new Map<string, string>()],
@@ -77,4 +78,12 @@ describe('the CIS scan', () => {
       expect(parseKubeletConfiguration(text)).toBeUndefined();
     }
   });
+});
+
+test('checks etcd on the hosts of its members, and the API server on masters', () => {
+  const has = (roles: Partial<NodeScanData>) => ['1.2.23', '2.2'].map((id) => statesOf({ ...masterWith([]), ...roles }).has(id));
+  expect([has({ etcd: false }), has({ master: false })]).toEqual([
+    [true, false],
+    [false, true],
+  ]);
 });

@@ -9,6 +9,8 @@ export interface DrawnNode {
   /** In a dual-stack cluster. */
   readonly addressV6?: string | undefined;
   readonly master: boolean;
+  /** Whether it has the role `etcd`, which masters need not have to run a member. */
+  readonly etcd?: boolean;
   readonly state: DrawnState;
 }
 

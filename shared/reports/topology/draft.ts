@@ -23,6 +23,7 @@ export function topologyFromDraft(draft: Draft, stateOf: (name: string) => Drawn
       address: normalizeInput(node.nodeAddress) || normalizeInput(node.address),
       ...(isDualStack && { addressV6: normalizeInput(node.nodeAddressV6 ?? '') }),
       master: hasRole(node, 'master'),
+      etcd: hasRole(node, 'etcd'),
       state: stateOf(node.name),
     })),
     endpointHosts: enteredEndpointHosts(endpoint).map((one) => drawnEndpointHost(endpointHostTypeFor(endpoint), one, 'planned')),

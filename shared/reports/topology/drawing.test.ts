@@ -66,3 +66,8 @@ test("shows a draft's IPv6 input only while dual stack is on", () => {
   for (const text of ['10.244.0.0/16, fd00:1::/56', '10.96.0.0/12, IPv6', '>fd00::11<']) expect(draw(true)).toContain(text);
   expect(draw(false)).not.toMatch(/fd00|IPv6/);
 });
+
+test('etcd hosts are not counted as workers', () => {
+  const all = nodes(7).map((node, i) => ({ ...node, etcd: i > 3 }));
+  expect(render(all)).toContain('3 masters, 3 etcd hosts and 1 worker');
+});

@@ -28,13 +28,18 @@ const fills: Readonly<Record<DrawnState, readonly [fill: string, stroke: string]
 };
 export const fonts = "Inter, 'Segoe UI', 'PingFang SC', 'Microsoft YaHei', 'Noto Sans CJK SC', sans-serif";
 
-/** Draws a cluster with its state: clients, the API endpoint, its load balancer hosts, masters, workers and networks. */
+/** Draws a cluster with its state: clients, the API endpoint, its load balancer hosts, masters, etcd hosts, workers and networks. */
 export function drawTopology(cluster: DrawnCluster, language: Language): Svg {
   const msg = topologyMessages[language];
   const { endpoint, pods, services, endpointHosts = [] } = cluster;
-  const [masters, workers] = [cluster.nodes.filter(({ master }) => master), cluster.nodes.filter(({ master }) => !master)];
+  const {
+    masters = [],
+    etcdHosts = [],
+    workers = [],
+  } = Object.groupBy(cluster.nodes, ({ master, etcd }) => (master ? 'masters' : etcd ? 'etcdHosts' : 'workers'));
   const mastersTop = hostsTop + (endpointHosts.length === 0 ? 0 : rowsHeight(endpointHosts.length) + 26);
-  const workersTop = mastersTop + rowsHeight(masters.length) + 22;
+  const etcdTop = mastersTop + rowsHeight(masters.length) + 22;
+  const workersTop = etcdTop + (etcdHosts.length === 0 ? 0 : rowsHeight(etcdHosts.length) + 22);
   const bottom = workersTop + rowsHeight(workers.length);
   const networks = [
     ...(pods === undefined ? [] : [`${msg.pods} ${pods}`]),
@@ -43,9 +48,11 @@ export function drawTopology(cluster: DrawnCluster, language: Language): Svg {
   const [drawnMasters, drawnWorkers] = [layOutNodes(masters, mastersTop), layOutNodes(workers, workersTop)];
   const drawnEndpointHosts = layOutNodes(endpointHosts, hostsTop);
   const firstRow = (boxes: readonly PlacedBox[]): PlacedBox[] => boxes.filter(({ y }) => y === boxes[0]?.y);
-  const toMasters = drawnEndpointHosts.flatMap((host) =>
-    firstRow(drawnMasters).map(({ x, y }) => connector(host.x + box.width / 2, host.y + box.height, x + box.width / 2, y)),
-  );
+  const drawnEtcdHosts = layOutNodes(etcdHosts, etcdTop);
+  const connect = (upper: readonly PlacedBox[], lower: readonly PlacedBox[]): Svg[] =>
+    upper.flatMap((host) =>
+      firstRow(lower).map(({ x, y }) => connector(host.x + box.width / 2, host.y + box.height, x + box.width / 2, y)),
+    );
   return svg(
     'svg',
     {
@@ -56,7 +63,7 @@ export function drawTopology(cluster: DrawnCluster, language: Language): Svg {
       'font-family': fonts,
       'font-size': 12,
     },
-    svg('title', {}, msg.title(masters.length, workers.length, endpoint)),
+    svg('title', {}, msg.title(masters.length, etcdHosts.length, workers.length, endpoint)),
     svg('rect', {
       class: 'net',
       x: 1,
@@ -74,7 +81,8 @@ export function drawTopology(cluster: DrawnCluster, language: Language): Svg {
     ...firstRow([...drawnEndpointHosts, ...drawnMasters]).map((placed) =>
       connector(middle, endpointBox.top + endpointBox.height, placed.x + box.width / 2, placed.y),
     ),
-    ...toMasters,
+    ...connect(drawnEndpointHosts, drawnMasters),
+    ...connect(drawnMasters, drawnEtcdHosts),
     svg(
       'g',
       { class: endpoint === '' ? 'vip missing' : 'vip' },
@@ -93,7 +101,7 @@ export function drawTopology(cluster: DrawnCluster, language: Language): Svg {
         endpoint === '' ? msg.noAddress : endpoint,
       ),
     ),
-    ...[...drawnEndpointHosts, ...drawnMasters, ...drawnWorkers].map((placed) => drawNode(placed, language)),
+    ...[...drawnEndpointHosts, ...drawnMasters, ...drawnEtcdHosts, ...drawnWorkers].map((placed) => drawNode(placed, language)),
   );
 }
 
@@ -143,7 +151,8 @@ function drawNode({ node, omittedCount, x, y }: PlacedBox, language: Language): 
     ...(node === undefined
       ? [line(34, 'name', msg.others(omittedCount))]
       : [
-          line(19, 'name', truncate(node.name, 16), { fill: palette.text, 'font-weight': 600 }),
+          line(19, 'name', truncate(node.name, node.etcd ? 11 : 16), { fill: palette.text, 'font-weight': 600 }),
+          ...(node.etcd ? [line(19, 'address', 'etcd', { x: x + box.width - 8, 'text-anchor': 'end', 'font-size': 11 })] : []),
           line(35, 'address', truncate(node.address, 19), { 'font-size': 11 }),
           ...(caption === '' ? [] : [line(50, captionClass, caption, { 'font-size': 11 })]),
           // the last line is the caption's if there is one; the tooltip always has the whole address

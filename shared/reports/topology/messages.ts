@@ -2,7 +2,7 @@ import type { Language } from '../../model/language.ts';
 import type { DrawnState } from './cluster.ts';
 
 interface TopologyMessages {
-  readonly title: (masters: number, workers: number, endpoint: string) => string;
+  readonly title: (masters: number, etcdHosts: number, workers: number, endpoint: string) => string;
   readonly clients: string;
   readonly noAddress: string;
   readonly pods: string;
@@ -14,8 +14,8 @@ interface TopologyMessages {
 /** The labels of the cluster topology diagram. */
 export const topologyMessages: Readonly<Record<Language, TopologyMessages>> = {
   en: {
-    title: (masters, workers, endpoint) =>
-      `${masters} ${masters === 1 ? 'master' : 'masters'} and ${workers} ${workers === 1 ? 'worker' : 'workers'}; the API is reached at ${endpoint === '' ? 'an address that is not set yet' : endpoint}`,
+    title: (masters, etcdHosts, workers, endpoint) =>
+      `${masters} ${masters === 1 ? 'master' : 'masters'}${etcdHosts === 0 ? '' : `, ${etcdHosts} etcd ${etcdHosts === 1 ? 'host' : 'hosts'}`} and ${workers} ${workers === 1 ? 'worker' : 'workers'}; the API is reached at ${endpoint === '' ? 'an address that is not set yet' : endpoint}`,
     clients: 'kubectl and nodes',
     noAddress: 'address missing',
     pods: 'Pods',
@@ -24,8 +24,8 @@ export const topologyMessages: Readonly<Record<Language, TopologyMessages>> = {
     states: { good: 'healthy', busy: 'in progress', bad: 'unhealthy', unknown: 'unreachable', planned: '' },
   },
   zh: {
-    title: (masters, workers, endpoint) =>
-      `${masters} 台 master，${workers} 台 worker；API 地址：${endpoint === '' ? '尚未填写' : endpoint}`,
+    title: (masters, etcdHosts, workers, endpoint) =>
+      `${masters} 台 master，${etcdHosts === 0 ? '' : `${etcdHosts} 台 etcd 主机，`}${workers} 台 worker；API 地址：${endpoint === '' ? '尚未填写' : endpoint}`,
     clients: 'kubectl 与节点',
     noAddress: '尚未填写地址',
     pods: 'Pod',

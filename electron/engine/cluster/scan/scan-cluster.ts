@@ -3,7 +3,7 @@ import { resolveNetwork } from '../../../../shared/components/chosen.ts';
 import { evaluateBenchmark, type ScanPaths, scannedFiles, type NodeScanData } from '../../../../shared/cluster/scan/items.ts';
 import { parseEtcdEnvFlags, parseManifestFlags, parseKubeletConfiguration } from '../../../../shared/cluster/scan/read.ts';
 import type { Scan, ScannedListener } from '../../../../shared/cluster/scan/scan.ts';
-import { apiPort, resolveNode } from '../../../../shared/spec/resolve.ts';
+import { apiPort, resolveNode, type ResolvedNode } from '../../../../shared/spec/resolve.ts';
 import { concurrently } from '../../util/concurrently.ts';
 import type { Fleet } from '../../hosts/fleet.ts';
 import type { Node } from '../../node/node.ts';
@@ -25,10 +25,13 @@ export async function scanCluster(spec: ClusterSpec, fleet: Fleet, signal: Abort
     const node = fleet.nodes.get(nodeSpec.name);
     return node === undefined ? [] : [{ nodeSpec, node }];
   });
-  const found = await concurrently(nodes, Math.max(1, nodes.length), async ({ nodeSpec, node }) => ({
-    items: evaluateBenchmark(await readNodeSettings(spec, nodeSpec, node, signal), scanLocations(spec, nodeSpec, node)),
-    listeners: await scanListeners(spec, nodeSpec, node, signal),
-  }));
+  const found = await concurrently(nodes, Math.max(1, nodes.length), async ({ nodeSpec, node }) => {
+    const settings = await readNodeSettings(spec, nodeSpec, node, signal);
+    return {
+      items: evaluateBenchmark(settings, scanLocations(spec, nodeSpec, node)),
+      listeners: await scanListeners(spec, { ...resolveNode(spec, nodeSpec), etcd: settings.etcd }, node, signal),
+    };
+  });
   return {
     schema: 'barque-scan/v1',
     at: new Date().toISOString(),
@@ -44,7 +47,7 @@ const scanLocations = (spec: ClusterSpec, nodeSpec: NodeSpec, { layout }: Node):
 });
 
 async function readNodeSettings(spec: ClusterSpec, nodeSpec: NodeSpec, node: Node, signal: AbortSignal): Promise<NodeScanData> {
-  const { master } = resolveNode(spec, nodeSpec);
+  const { master, etcd: wantsMember } = resolveNode(spec, nodeSpec);
   const { layout, etcdData, cni } = scanLocations(spec, nodeSpec, node);
   const paths = [...scannedFiles(layout), etcdData, cni];
   const [states, kubelet, environment, ...manifests] = await node.request(
@@ -60,10 +63,13 @@ async function readNodeSettings(spec: ClusterSpec, nodeSpec: NodeSpec, node: Nod
     const componentFlags = parseManifestFlags(manifests[index]?.toString('utf8') ?? '');
     return componentFlags === undefined ? [] : [[name, componentFlags] as const];
   });
-  const externalEtcdFlags = master && environment ? [['etcd', parseEtcdEnvFlags(environment.toString('utf8'))] as const] : [];
+  // a master keeps its member until `barque etcd move`
+  const etcd = wantsMember || (master && Boolean(environment));
+  const externalEtcdFlags = etcd && environment ? [['etcd', parseEtcdEnvFlags(environment.toString('utf8'))] as const] : [];
   return {
     host: nodeSpec.name,
     master,
+    etcd,
     files: new Map(paths.map((path, index) => [path, toFileStatus(states[index])])),
     flags: new Map<string, ReadonlyMap<string, string>>([...flags, ...externalEtcdFlags]),
     kubelet: parseKubeletConfiguration(kubelet?.toString('utf8') ?? ''),
@@ -73,25 +79,24 @@ async function readNodeSettings(spec: ClusterSpec, nodeSpec: NodeSpec, node: Nod
 const toFileStatus = (state: PathState | undefined) =>
   state === undefined || state.type === 'missing' ? undefined : { mode: state.mode, uid: state.uid, gid: state.gid };
 
-async function scanListeners(spec: ClusterSpec, nodeSpec: NodeSpec, node: Node, signal: AbortSignal): Promise<ScannedListener[]> {
-  const { master, nodeAddress: address } = resolveNode(spec, nodeSpec);
+async function scanListeners(
+  spec: ClusterSpec,
+  resolved: ResolvedNode,
+  node: Node,
+  signal: AbortSignal,
+): Promise<ScannedListener[]> {
+  const { name, master, etcd, nodeAddress: address } = resolved;
   const target = (component: string, port: number, listenAddress = address): ListenerTarget => ({
-    host: nodeSpec.name,
+    host: name,
     component,
     address: listenAddress,
     port,
   });
   const all = [
     target('kubelet', 10_250),
-    ...(master
-      ? [
-          target('kube-apiserver', apiPort(spec)),
-          target('etcd', 2379),
-          target('etcd peer', 2380),
-          target('kube-controller-manager', 10_257, '127.0.0.1'),
-          target('kube-scheduler', 10_259, '127.0.0.1'),
-        ]
-      : []),
+    ...(master ? [target('kube-apiserver', apiPort(spec))] : []),
+    ...(etcd ? [target('etcd', 2379), target('etcd peer', 2380)] : []),
+    ...(master ? [target('kube-controller-manager', 10_257, '127.0.0.1'), target('kube-scheduler', 10_259, '127.0.0.1')] : []),
   ];
   const dial = await node.openDial(signal);
   return await concurrently(all, 2, (one) => scanListener(one, dial, signal));

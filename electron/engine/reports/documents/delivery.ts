@@ -9,6 +9,7 @@ import {
   type Report,
   healthSummaryLines,
   maintenanceFacts,
+  listEtcdHosts,
 } from '../../../../shared/reports/report.ts';
 import { reportMessages } from '../../../../shared/reports/messages.ts';
 import { skippedSteps } from '../../../../shared/operations/run/selectors.ts';
@@ -86,7 +87,7 @@ export function deliveryDocument(report: Report, language: Language, customTempl
     kubernetes: cluster.kubernetes,
     endpoint: cluster.endpoint,
     ...maintenanceFacts(report, language),
-    etcd: labels.topology(cluster.etcd),
+    etcd: labels.topology(cluster.etcd, listEtcdHosts(report)),
     customer: report.project?.customer ?? '',
     project: report.project?.project ?? '',
     cni: networks.plugin[language],

@@ -39,15 +39,17 @@ export const rules: Readonly<Record<string, Rule>> = {
     },
   },
   RedundancyLost: {
-    expr: [
-      'group by (node) (up{job="nodes", master="true"}) unless on (node)',
-      '(etcd_server_has_leader == 1 and on (node) kubernetes_healthcheck{type="readyz", name="etcd"} == 1)',
-    ].join(' '),
+    // a master may have no member; if it has one, its API server's check of etcd fails with it
+    expr: `group by (node) (${[
+      '(up{job="nodes", master="true"} unless on (node) kubernetes_healthcheck{type="readyz", name="etcd"} == 1)',
+      '(up{job="nodes", etcd="true"} unless on (node) etcd_server_has_leader == 1)',
+      'etcd_server_has_leader == 0',
+    ].join(' or ')})`,
     for: '1m',
     severity: 'critical',
     summary: {
-      en: `The master ${node} has no working API server or etcd member. The cluster may not survive another loss. Run barque status.`,
-      zh: `master ${node} 的 API Server 或 etcd 成员不可用，再有 master 故障时集群可能中断。请执行 barque status。`,
+      en: `The API server or etcd member on ${node} does not work. The cluster may not survive another loss. Run barque status.`,
+      zh: `${node} 上的 API Server 或 etcd 成员不可用，再有主机故障时集群可能中断。请执行 barque status。`,
     },
   },
   EtcdNearQuota: {
@@ -90,8 +92,8 @@ export const rules: Readonly<Record<string, Rule>> = {
     for: '10m',
     severity: 'warning',
     summary: {
-      en: 'The newest scheduled snapshot of etcd is {{ $value | humanizeDuration }} old. See journalctl -u barque-backup on the masters.',
-      zh: '最新的 etcd 定时快照距今已有 {{ $value | humanizeDuration }}。请在 master 上查看 journalctl -u barque-backup。',
+      en: 'The newest scheduled snapshot of etcd is {{ $value | humanizeDuration }} old. See journalctl -u barque-backup on etcd’s hosts.',
+      zh: '最新的 etcd 定时快照距今已有 {{ $value | humanizeDuration }}。请在运行 etcd 的主机上查看 journalctl -u barque-backup。',
     },
   },
   // its pod may also be missing or Pending, and then has no address to scrape
@@ -173,6 +175,7 @@ export const scrapeConfig = (cluster: string, alertmanager: string): string =>
           },
           copyLabel('node_name', 'node'),
           copyLabel('node_labelpresent_node_role_kubernetes_io_control_plane', 'master'),
+          copyLabel('node_labelpresent_node_role_kubernetes_io_etcd', 'etcd'),
         ],
       }),
       job('api-servers', {

@@ -82,6 +82,7 @@ test('skips a host that only runs a registry, and keeps one that only runs etcd'
   expect(summarizeImport(text)).toEqual([
     'kubekey',
     'm1 master address=192.0.2.11',
+    'e1 etcd address=192.0.2.41',
     'name: sample',
     'left host harbor: registry',
     'left host x: no-role',
@@ -112,7 +113,6 @@ ${key.map((line) => `      ${line}\n`).join('')}  roleGroups: { master: [m1] }
   expect(summarizeImport(text)).toEqual([
     'kubekey',
     'm1 master address=192.0.2.11',
-    'e1 etcd address=192.0.2.41',
     'login root by key, none',
     `ssh.key: ${key.join('\n')}`,
     'name: sample',
