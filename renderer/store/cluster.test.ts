@@ -109,7 +109,15 @@ function recordWith(...names: readonly string[]): ClusterRecord {
   const parsed = parseSpec(exampleSpec('three-in-one'));
   if ('problems' in parsed) throw new Error('the example is valid');
   const storage = { etcd: '/e', containerd: '/c', kubelet: '/k', logs: '/l' };
-  const nodes = names.map((name) => ({ name, hostname: name, nodeAddress: '10.0.0.11', master: true, storage, joined: true }));
+  const nodes = names.map((name) => ({
+    name,
+    hostname: name,
+    nodeAddress: '10.0.0.11',
+    master: true,
+    etcd: true,
+    storage,
+    joined: true,
+  }));
   return { schema: 'barque-cluster-record/v1', stage: 'standing', founder: 'm1', nodes, spec: parsed.spec };
 }
 

@@ -292,5 +292,8 @@ async function scanHost(
   const flags = new Map(
     [...Object.entries(pods), ...(etcd ? [['etcd', etcd] as const] : [])].map(([name, one]) => [name, one.flags]),
   );
-  return evaluateBenchmark({ host: node.host, master: isMaster(setup) || etcd !== undefined, files, flags, kubelet }, locations);
+  return evaluateBenchmark(
+    { host: node.host, master: isMaster(setup), etcd: etcd !== undefined, files, flags, kubelet },
+    locations,
+  );
 }
