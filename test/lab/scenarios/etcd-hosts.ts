@@ -48,7 +48,7 @@ const checkMembers = ({ check, lab }: Stage, members: readonly string[]): Promis
 const operations: Scenario = {
   name: 'etcd-hosts/operations',
   shows:
-    'two masters and three etcd hosts: deployment, status, the drill, both timers, backup and restore, renewal, a CA rotation, a lost member is replaced, and a reset leaves no trace',
+    'two masters and three etcd hosts: deployment, status, the drill, backup and restore, renewal, a CA rotation, a lost member is replaced, and a reset leaves no trace',
   minutes: 75,
   expectedSeconds: 1500,
   run: async (stage) => {
@@ -69,7 +69,6 @@ const operations: Scenario = {
     await checkHealthy(stage, cluster, 'deployed', 60);
     await checkReapplyIsNoOp(stage, operator);
     await checkDrillAgainstClient(stage, cluster, 'keepalived');
-    await checkTimers(stage, cluster);
 
     const kubectl = await kubectlOutside(stage, operator, version);
     await check('a restore brings back what the backup has, and nothing later', async () => {
@@ -118,9 +117,9 @@ async function checkTimers(stage: Stage, cluster: Cluster): Promise<void> {
     await barque(cluster, 'backup', '--fetch');
   });
   await check('the renewal timers of masters and etcd hosts renew certificates that are due', async () => {
-    const hosts = ['m1', 'm2', ...etcdHosts];
+    const hosts = ['m1', 'm2', 'm3', ...etcdHosts];
     const validity = { notBefore: new Date(Date.now() - 364 * DAY), notAfter: new Date(Date.now() + DAY) };
-    await backdateLeaves(lab, hosts, cluster.operator.workspace, validity);
+    await backdateLeaves(lab, hosts, cluster.operator.workspace, validity, 3);
     const logs = await onAll(hosts, `systemctl start ${autoRenewal.service}; journalctl -u ${autoRenewal.service} -o cat`);
     for (const log of logs) assert.match(log, /the certificates are renewed/);
     for (const verdict of await onAll(hosts, `openssl x509 -checkend ${300 * 86_400} -in /etc/etcd/pki/client.crt`))
@@ -131,7 +130,7 @@ async function checkTimers(stage: Stage, cluster: Cluster): Promise<void> {
 const move: Scenario = {
   name: 'etcd-hosts/move',
   shows:
-    'the members of a running cluster move from three masters to three new hosts, under a writing client; the move is killed once',
+    'the members of a running cluster move from three masters to three new hosts, under a writing client; the move is killed once; then the timers back up and renew',
   minutes: 30,
   expectedSeconds: 420,
   run: async (stage) => {
@@ -163,6 +162,7 @@ const move: Scenario = {
     await checkMembers(stage, etcdHosts);
     await checkHealthy(stage, cluster, 'moved', 60);
     await checkReapplyIsNoOp(stage, operator);
+    await checkTimers(stage, cluster);
   },
 };
 

@@ -128,9 +128,15 @@ export async function expireFile(lab: Lab, node: string, path: string, workspace
 }
 
 /** Changes the validity of the masters' certificates, as if they had been issued long ago. */
-export async function backdateLeaves(lab: Lab, masters: readonly string[], workspace: string, validity: Validity): Promise<void> {
+export async function backdateLeaves(
+  lab: Lab,
+  masters: readonly string[],
+  workspace: string,
+  validity: Validity,
+  minFiles?: number,
+): Promise<void> {
   const { authorities } = await loadMaterial(workspace);
-  await rewriteOnNodes(lab, masters, [], (text) => withValidity(text, authorities, validity));
+  await rewriteOnNodes(lab, masters, [], (text) => withValidity(text, authorities, validity), minFiles);
 }
 
 async function loadMaterial(path: string) {
