@@ -47,7 +47,7 @@ export const networkMessages = dictionary({
     },
     validityLimitedByParentCa: 'The corporate CA signs this cluster’s CAs, so no certificate can outlive the corporate CA.',
     backup: 'Scheduled backups',
-    interval: 'Back up etcd',
+    interval: 'The hosts back up etcd',
     never: 'never',
     everyHours: (n: number) => (n === 1 ? 'every hour' : `every ${n} hours`),
     retention: 'Backups to keep on each host',

@@ -54,7 +54,7 @@ describe.skipIf(browser === undefined)('etcd hosts in the UI (needs chromium)', 
     await page.getByText('3 of 3 etcd members healthy').waitFor();
     const partsOf = (host: string) => mapPart(page, host).locator('.parts .pair > :first-child').allInnerTexts();
     expect([await partsOf('master-1'), await partsOf('worker-2')]).toEqual([['API server'], ['etcd']]);
-    expect(await page.getByRole('button', { name: 'Move etcd…' }).count()).toBe(0);
+    await page.getByRole('button', { name: 'Move etcd…' }).waitFor({ state: 'detached' });
     await captureScreen(page, 'etcd-hosts-overview', '.cluster-map');
     expect(await findSeriousA11yViolations(page)).toEqual([]);
   });

@@ -228,7 +228,7 @@ describe.skipIf(browser === undefined)('operations started from the UI (needs ch
     await page.getByPlaceholder('Cluster name').focus();
     await confirmOperation(page, 'Upgrade', 'practice');
     await waitForHeading(page, 'Cluster upgraded');
-    await page.getByText(`Kubernetes is at ${defaultVersion} on all masters.`).waitFor();
+    await page.getByText(`Kubernetes is at ${defaultVersion} on the whole control plane.`).waitFor();
     await checkScreen(page, 'result-upgrade', '.matrix');
     await expect.poll(() => page.getByRole('rowheader').allInnerTexts()).toEqual(['master-1', 'worker-1']);
     await expect.poll(() => page.locator('.matrix .rows .version').allInnerTexts()).toEqual([defaultVersion, defaultVersion]);
@@ -257,12 +257,12 @@ describe.skipIf(browser === undefined)('operations started from the UI (needs ch
     const bar = page.locator('.pending-bar');
     const schedule = async () => {
       await openPage(page, 'Settings');
-      await selectOption(page, 'The masters back up etcd', 'every 2 hours');
+      await selectOption(page, 'The hosts back up etcd', 'every 2 hours');
       await bar.getByText(/^\d changes? not applied$/).waitFor();
     };
     await schedule();
     await openPage(page, 'Backups');
-    await page.getByText(/^The masters back up etcd (?!every 2 hours)/).waitFor();
+    await page.getByText(/^etcd is backed up (?!every 2 hours)/).waitFor();
     await openOverview(page);
     await checkScreen(page, 'status-pending', '.pending-bar');
     expect(await page.locator('.seen-state').textContent()).not.toContain('nothing to do');

@@ -77,3 +77,8 @@ test('accepts an end-of-life version with a warning', async () => {
   expect(code).toBe(0);
   expect(text).toContain('warning: Kubernetes 1.34.4 is out of upstream support');
 });
+
+test('counts etcd members apart from workers, and warns if their number is even', async () => {
+  const { code, text } = await check(validSpec.replace('[worker]', '[etcd]').replace('[master]', '[master, etcd]'));
+  expect([code, text]).toEqual([0, expect.stringMatching(/An even number.*3 masters, 0 workers, 2 etcd members/s)]);
+});
