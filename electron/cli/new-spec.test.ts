@@ -146,3 +146,10 @@ it('rejects a file without hosts before any prompt', async () => {
     problems: [{ code: 'import.unreadable' }],
   });
 });
+
+it('makes no etcd host a master if the list names none', async () => {
+  const file = join(dir, 'prod.yaml');
+  const { console } = scriptedConsole('10.0.0.21 db1 etcd', '10.0.0.11 a1', '', '', '', '', '10.0.0.5', file);
+  await promptForSpec(console, { kubernetes: '1.34.4' }, signal);
+  expect(parseSpecOrThrow(await readFile(file, 'utf8')).nodes.map(({ roles }) => roles)).toEqual([['etcd'], ['master']]);
+});
