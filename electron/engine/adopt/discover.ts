@@ -48,7 +48,7 @@ export function connectAdopted(
   failures?: ReadonlyMap<string, readonly Problem[]>,
 ): AdoptedConnection {
   let record = stored;
-  const connector = createHostConnector({ access: record.access, storage: {} }, options);
+  const connector = createHostConnector({ access: record.access, storage: {}, nodes: [] }, options);
   const nodes = new Map<string, Node>();
   const namedNodes = new Map<string, Node>();
   let unreachableProblems: readonly Problem[] = [];

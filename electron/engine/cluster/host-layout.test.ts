@@ -33,8 +33,8 @@ async function firstRequests(work: (fleet: Fleet, signal: AbortSignal) => Promis
 test.each(['external', 'stacked'] as const)("querying a master uses that host's own binary paths (%s etcd)", async (topology) => {
   const sent = await firstRequests((fleet, signal) => observeCluster(buildTestSpec({ topology }), fleet, signal));
   // skip the facts probe, which also checks for leftovers of a Barque installation
-  const commands = sent.slice(sent.indexOf(foreignLayout.kubectl));
-  expect(commands).toEqual(expect.arrayContaining([foreignLayout.etcdctl, `${foreignLayout.kubernetesPki}/apiserver.crt`]));
+  const commands = sent.slice(sent.indexOf(foreignLayout.etcdctl));
+  expect(commands).toEqual(expect.arrayContaining([foreignLayout.kubectl, `${foreignLayout.kubernetesPki}/apiserver.crt`]));
   expect(barquePathsIn(commands)).toEqual([]);
 });
 

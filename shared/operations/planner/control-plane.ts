@@ -34,12 +34,13 @@ import { bootstrapEtcd, bootstrapsEtcd, existingClusterPatch, memberHoldsCluster
 import { hardeningFiles } from './hardening.ts';
 import { kubeletFiles } from './kubelet.ts';
 import { leafCertificateFiles } from './leaf-files.ts';
-import { stepId, type StepId } from '../../plan/step-draft.ts';
+import { stepId } from '../../plan/step-draft.ts';
 import type { StepDraft } from './step.ts';
 import { reconcileEndpointHosts } from './endpoint-hosts.ts';
 import { controlPlaneConfigPath, kubeletSettingsPath } from './reconfigure/kubeadm-manifests.ts';
 import { yaml } from '../../model/text/yaml.ts';
 import { healthCheck } from './restart.ts';
+import type { StepId } from '../../plan/plan.ts';
 
 const kubeadm = `${layout.bin}/kubeadm`;
 const kubeletConf = '/etc/kubernetes/kubelet.conf';
