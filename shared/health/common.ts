@@ -8,6 +8,7 @@ import { newPodFindings } from './new-pods/cluster.ts';
 import { checkMembers } from './nodes.ts';
 import { assessMasterLosses, componentsWithout, type ControlPlane } from './redundancy.ts';
 import { volumeFindings } from './volumes.ts';
+import { controlPlaneSize } from '../cluster/problems/control-plane-size.ts';
 
 const checks = [checkMembers, checkClocks, checkVip, checkApi, checkEtcd, checkSystemPods, checkDns, checkBackups];
 
@@ -92,10 +93,11 @@ function checkBackups({ status: { scheduled } }: Evidence): Diagnosis[] {
 }
 
 /** The masters that are single points of failure. Components that are already down have their own findings. */
-export function singlePointFindings({ masters }: Evidence, plane: ControlPlane): Diagnosis[] {
+export function singlePointFindings({ masters, status }: Evidence, plane: ControlPlane): Diagnosis[] {
+  const size = controlPlaneSize(masters.length, status.etcd.length);
   // two masters are enough if etcd has further hosts
-  if (masters.length < 2 || plane.masters.length < 3) {
-    const found = problem('health.few-masters', { masters: masters.length });
+  if (masters.length < 2 || plane.masters.length < 3 || (size.members ?? 3) < 3) {
+    const found = problem('health.few-masters', size);
     return [advice('redundancy', found, masters.length === 1 ? { hosts: [...masters] } : {})];
   }
   const now = componentsWithout(plane, []);

@@ -103,6 +103,16 @@ describe('two masters and three etcd hosts', { timeout: 120_000 }, () => {
     await expectHealthy(spec, etcdHosts);
   });
 
+  it('with a single member are deployed, and told why that is not highly available', async () => {
+    practice = await startPractice(2, 2, 1000, 'memory');
+    const spec = onEtcdHosts(practice.spec, ['worker-1']);
+    expect((await practice.deploy({ spec })).result).toMatchObject(success);
+    const { health } = await practice.readStatus(spec);
+    expect(health?.findings.filter(({ question }) => question === 'redundancy')).toMatchObject([
+      { severity: 'advice', problem: { code: 'health.few-masters', params: { masters: 2, members: 1 } } },
+    ]);
+  });
+
   it('are refused with an even number of members, before any change', async () => {
     practice = await startPractice(2, 4, 1000, 'memory');
     const before = practice.onHost('worker-1').listDiskContents();

@@ -1,6 +1,7 @@
 import { formatMissingComponents, clusterStateLabels } from '../../cluster/problems/labels.ts';
 import { list } from '../../problems/define.ts';
 import { finding, missingImageRemedies, repairRemedy } from './define.ts';
+import { type ControlPlaneSize, describeSize } from '../../cluster/problems/control-plane-size.ts';
 
 const stateRemedies = {
   en: {
@@ -409,16 +410,16 @@ export const clusterHealthProblems = {
       '对其进行任何维护之前，请先解决其他问题',
     ],
   ),
-  'health.few-masters': finding<{ masters: number }>(
+  'health.few-masters': finding<ControlPlaneSize>(
     (p) => [
       'The control plane is not highly available',
-      `It has ${p.masters} master${p.masters === 1 ? '' : 's'}.`,
+      `It has ${describeSize(p).en}.`,
       'With one master, or fewer than three etcd members, the API becomes unavailable if one host fails.',
       'Add masters until there are three; with etcd hosts, two masters and three members are enough',
     ],
     (p) => [
       '控制平面不是高可用的',
-      `有 ${p.masters} 台 master。`,
+      `有 ${describeSize(p).zh}。`,
       '只有一台 master 或 etcd 成员少于三个时，单台主机故障即会使 API 不可用。',
       '将 master 增加到三台；使用 etcd 主机时，两台 master 和三个成员即可',
     ],

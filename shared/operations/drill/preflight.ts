@@ -8,7 +8,8 @@ import type { QueryResultLookup, HostQuery } from '../queries.ts';
 import { listedEndpointHosts } from '../../spec/endpoint-hosts.ts';
 import { findEndpointHostType } from '../../components/chosen.ts';
 import { kubectl } from '../../model/host-layout.ts';
-import { hasSinglePoint } from '../../spec/roles.ts';
+import { hasSinglePoint, etcdNodes } from '../../spec/roles.ts';
+import { controlPlaneSize } from '../../cluster/problems/control-plane-size.ts';
 
 export const dnsQuery = ({ first: firstMaster }: ObservedCluster): HostQuery => ({
   host: firstMaster.name,
@@ -74,7 +75,8 @@ export function findDrillBlockers(
 export function checkQuorum(cluster: ObservedCluster): Problem[] {
   const { spec, nodes, unreachable, observed, state } = cluster;
   const all = [...nodes, ...unreachable];
-  if (hasSinglePoint(all)) return [problem('drill.too-few-masters', { masters: all.filter(({ master }) => master).length })];
+  const size = controlPlaneSize(all.filter(({ master }) => master).length, etcdNodes({ nodes: all }).length);
+  if (hasSinglePoint(all)) return [problem('drill.too-few-masters', size)];
   const members = observed.hosts.find(({ etcd }) => etcd?.members)?.etcd?.members ?? [];
   const learners = members.filter(({ learner }) => learner);
   if (learners.length > 0)

@@ -1,6 +1,7 @@
 import { probeName } from '../../model/probe-names.ts';
 import { faultName } from '../../plan/resources/fault.ts';
 import { kind, list, type SamplesOf } from '../../problems/define.ts';
+import { type ControlPlaneSize, describeSize } from '../../cluster/problems/control-plane-size.ts';
 
 type None = Record<string, never>;
 type OverBudget = { fault: string; probe: string; seconds: number; budget: number };
@@ -38,17 +39,17 @@ export const drillProblems = {
       remedies: ['请从中选择'],
     }),
   }),
-  'drill.too-few-masters': kind<{ masters: number }>({
+  'drill.too-few-masters': kind<ControlPlaneSize>({
     retry: false,
     en: (p) => ({
       what: 'Not highly available: the API depends on a single host',
-      found: `${p.masters} master${p.masters === 1 ? '' : 's'}`,
+      found: describeSize(p).en,
       expected: 'at least three etcd members and two masters before the drill can start',
       remedies: ['Add masters, or nodes with the role etcd if the cluster has such'],
     }),
     zh: (p) => ({
       what: '不具备高可用：单台主机故障即会使 API 不可用',
-      found: `${p.masters} 台 master`,
+      found: describeSize(p).zh,
       expected: '至少三个 etcd 成员和两台 master；未注入任何故障',
       remedies: ['请添加 master；如果集群使用 etcd 角色，也可添加具有该角色的节点'],
     }),

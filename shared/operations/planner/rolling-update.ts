@@ -16,7 +16,8 @@ import { healthCheck, releaseStaleLease, type RestartSite } from './restart.ts';
 import type { StepDraft } from './step.ts';
 import { systemPodsReady } from './verify.ts';
 import { type ClusterHost, type ControlPlane, controlPlaneOf, holdsVip, roleRank, type ClusterHosts } from './cluster-hosts.ts';
-import { hasSinglePoint, isControlPlane, type ControlPlaneRoles } from '../../spec/roles.ts';
+import { hasSinglePoint, isControlPlane, type ControlPlaneRoles, etcdNodes } from '../../spec/roles.ts';
+import { controlPlaneSize } from '../../cluster/problems/control-plane-size.ts';
 
 /** The options of a rolling update. */
 export interface RollingUpdate {
@@ -244,7 +245,7 @@ export function inUpdateOrder(spec: ClusterSpec, observed: Observed, nodes: read
 export const apiOutageWarnings = ({ nodes, masters }: Pick<ClusterHosts, 'nodes' | 'masters'>): Problem[] =>
   // an adopted cluster's members may be on hosts that are no nodes
   (nodes.some(({ etcd }) => etcd) ? hasSinglePoint(nodes) : masters.length < 2)
-    ? [problem('cluster.api-outage', { masters: masters.length })]
+    ? [problem('cluster.api-outage', controlPlaneSize(masters.length, etcdNodes({ nodes }).length))]
     : [];
 
 /** A health check that waits until the system pods on one node are Ready; pods on other nodes are ignored. */

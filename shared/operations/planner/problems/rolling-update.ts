@@ -1,6 +1,7 @@
 import { kind, list, type SamplesOf } from '../../../problems/define.ts';
 import { raiseTimeoutsRemedy } from '../../../problems/slow-hosts.ts';
 import { describeUnmetCondition } from '../../../problems/unmet.ts';
+import { type ControlPlaneSize, describeSize } from '../../../cluster/problems/control-plane-size.ts';
 
 /** Cordons, reboots and rolling updates. */
 export const maintenanceProblems = {
@@ -114,17 +115,17 @@ export const maintenanceProblems = {
       remedies: ['请查看阻止关机的原因（systemd-inhibit --list、systemctl list-jobs），或手动重启，然后继续'],
     }),
   }),
-  'cluster.api-outage': kind<{ masters: number }>({
+  'cluster.api-outage': kind<ControlPlaneSize>({
     retry: false,
     en: (p) => ({
       what: 'The API is unavailable while a master or an etcd member restarts',
-      found: `${p.masters} master${p.masters === 1 ? '' : 's'}`,
+      found: describeSize(p).en,
       expected: 'at least three etcd members and two masters, for a rolling update without an outage',
       remedies: ['Schedule a maintenance window. Pods on other nodes keep running'],
     }),
     zh: (p) => ({
       what: 'master 或 etcd 成员重启期间 API 不可用',
-      found: `${p.masters} 台 master`,
+      found: describeSize(p).zh,
       expected: '至少三个 etcd 成员和两台 master，滚动更新才不会中断服务',
       remedies: ['请选择不需要 API 的时间。其他节点上的 Pod 会继续运行'],
     }),
