@@ -173,6 +173,8 @@ export interface Operation<Request> extends UnfinishedTraits<Request> {
   readonly readOnly?: true;
   /** It changes no setting of the cluster, so an earlier run of another operation can still be resumed after it. */
   readonly keepsEarlierRunsResumable?: true;
+  /** With `keepsEarlierRunsResumable`: whether a request only stages files, so that its success finishes only earlier stagings. */
+  readonly onlyStages?: (request: Request) => boolean;
   /** What the operation restarts. It is refused if the health check shows that the nodes would not come up again. */
   readonly restarts?: 'hosts' | 'kubelets';
   /** After its success no earlier run can be resumed, because that would undo it. */

@@ -35,6 +35,7 @@ export const appOperation = engineOperation(appRequest, {
   leaves: { change: 'nothing' },
   runsDuring: ['settings', 'pause'],
   keepsEarlierRunsResumable: true,
+  onlyStages: ({ action }) => action === 'stage',
   variantOf: ({ action }) => action,
   // the preparer knows the objects, and says more
   impact: (_, { typicalSeconds }) => ({

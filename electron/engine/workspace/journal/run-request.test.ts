@@ -100,6 +100,20 @@ describe('the resumable run', () => {
     expect(await latestRequest(workspace)).toMatchObject({ operation: 'renew' });
   });
 
+  it('is an application’s interrupted update after a staging, which ends only earlier stagings', async () => {
+    const app = (action: 'update' | 'stage') =>
+      ({ ...common, operation: 'app', action, name: 'shop', requestedAt: 'now', spec: 'built' }) satisfies RunRequest;
+    await addRun(deployment('built'), 'success');
+    await addRun(app('update'));
+    await addRun(app('stage'), 'failed');
+    expect(await latestRequest(workspace)).toEqual(app('stage'));
+    await addRun(app('stage'), 'success');
+    expect(await latestRequest(workspace)).toEqual(app('update'));
+    await addRun(app('stage'), 'failed');
+    await addRun(app('update'), 'success');
+    expect(await latestRequest(workspace)).toEqual(deployment('built'));
+  });
+
   it('is not a failed shutdown once a later start has succeeded', async () => {
     const requestFor = (operation: 'shut-down' | 'start') => ({ ...common, operation, spec: 'built' }) satisfies RunRequest;
     await addRun(deployment('built'), 'success');

@@ -70,8 +70,9 @@ export async function latestRun(workspace: Workspace, now: number = Date.now()):
     const succeeded = outcome === 'success';
     if (keepsEarlierRunsResumable && !isOutdated) {
       const subject = `${request.operation} ${'name' in request ? request.name : ''}`;
-      if (succeeded) settled.add(subject);
-      else if (resumable !== 'never' && !wasChanged && !settled.has(subject)) return past;
+      const work = operationOf(request).onlyStages?.(request) ? `${subject} staging` : subject;
+      if (succeeded) settled.add(work);
+      else if (resumable !== 'never' && !wasChanged && !settled.has(subject) && !settled.has(work)) return past;
       continue;
     }
     // an outdated run would bring back the settings that another copy of the workspace has changed
