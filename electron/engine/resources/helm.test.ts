@@ -46,12 +46,30 @@ test.each([
   expect([master.helmState(), master.patches]).toEqual([after, patches]);
 });
 
-test('an API server that refuses the question does not pass for a release without revisions', async () => {
+const forbidden = {
+  status: 1,
+  errors: 'Error from server (Forbidden): secrets is forbidden: User "kubernetes-admin" cannot list resource "secrets"',
+};
+
+test('an API server that refuses the question for a moment is asked again', async () => {
   const { node, context, patches } = masterWith('new pending-upgrade', 'lost');
-  const errors = 'Error from server (Forbidden): secrets is forbidden: User "kubernetes-admin" cannot list resource "secrets"';
-  node.run = vi.fn(node.run).mockReturnValueOnce({ status: 1, errors });
+  vi.spyOn(node.speed, 'pauseMs').mockReturnValue(0);
+  node.run = vi.fn(node.run).mockReturnValueOnce(forbidden);
   await superviseHelm(unit, change, context, () => Promise.resolve());
   expect(patches).toEqual(markedAsFailed);
+});
+
+test('one that keeps refusing it fails the step with its answer, and Helm is not started', async () => {
+  const { node, context } = masterWith('new pending-upgrade', 'lost');
+  // every time limit has passed at once
+  vi.spyOn(node.speed, 'factor', 'get').mockReturnValue(0);
+  node.run = () => forbidden;
+  const helm = vi.fn(() => Promise.resolve());
+  expect(await firstProblemOf(superviseHelm(unit, change, context, helm))).toMatchObject({
+    code: 'app.api-failed',
+    evidence: [forbidden.errors],
+  });
+  expect(helm).not.toHaveBeenCalled();
 });
 
 test('a cancel stops Helm on the master', async () => {

@@ -38,7 +38,7 @@ const isPending = (revision: Revision | undefined): boolean => revision?.status.
 /**
  * Runs a Helm command, and watches the pods of its release meanwhile.
  * @param command told whether the release has had no revision of this change, and has none pending
- * @throws {ProblemError} `app.pod-failed`, followed by the command's own problems if Helm gave up first
+ * @throws {ProblemError} `app.api-failed`; `app.pod-failed`, followed by the command's own problems if Helm gave up first
  */
 export async function superviseHelm<T>(
   unit: string,
@@ -67,13 +67,18 @@ export async function superviseHelm<T>(
   }
 }
 
-/** Waits for the API server, which may be starting with its master. It then refuses even the administrator for a moment. */
+/**
+ * Waits for the API server, which may be starting with its master. It then refuses even the administrator for a moment.
+ * @throws {ProblemError} `app.api-failed`
+ */
 function readLatest(release: HelmRelease, context: ResourceContext): Promise<Revision | undefined> {
   const { node, signal } = context;
   const deadline = new Deadline(apiSeconds, node);
   return pollUntil(context, 2000, async () => {
     const [answer] = await node.request([queryRevisions(node, release)], signal);
-    return answer.status !== 0 && !deadline.passed ? new Waiting(unmet('api-silent')) : parseRevisions(answer.output).at(-1);
+    if (answer.status === 0) return parseRevisions(answer.output).at(-1);
+    if (!deadline.passed) return new Waiting(unmet('api-silent'));
+    throw new ProblemError(problem('app.api-failed', {}, { host: node.host, evidence: extractEvidence(answer.errors) }));
   });
 }
 
