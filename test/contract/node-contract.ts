@@ -5,6 +5,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { NodeRequest } from '../../electron/engine/node/request.ts';
 import { requireSuccess } from '../../electron/engine/node/request.ts';
 import { queryCommand } from '../../electron/engine/node/command-verbs.ts';
+import { probe } from '../../electron/engine/node/facts.ts';
 import { openNode, type Node } from '../../electron/engine/node/node.ts';
 import * as verbs from '../../electron/engine/node/verbs.ts';
 import type { Transport } from '../../electron/engine/ssh/transport.ts';
@@ -50,6 +51,14 @@ export function describeNode(name: string, openHost: () => Promise<ContractHost>
     const directories = () => ({ state: `${host.directory}/state`, run: `${host.directory}/run` });
     const query = async <T>(request: NodeRequest<T>): Promise<T> => (await node.request([request], signal))[0];
     const readText = async (path: string) => (await query(verbs.read(path, 1e6)))?.toString('utf8');
+
+    it('identifies the host as a whole probe does, without describing it', async () => {
+      const wanted = { programs: [], paths: ['/etc', '/no/such'], addresses: [] };
+      const { hostname, machineId, cluster, arch, cards, sshHostKeys, os } = await probe(node, wanted, signal);
+      const identity = await probe(node, { ...wanted, onlyIdentity: true }, signal);
+      expect(identity).toMatchObject({ hostname, machineId, arch, cards, sshHostKeys, present: ['/etc'] });
+      expect([identity.cluster, identity.os.id === os.id]).toEqual([cluster, false]);
+    });
 
     it('passes every argument unchanged, whatever characters it has', async () => {
       const argumentLists = fc.array(

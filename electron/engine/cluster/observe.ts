@@ -41,6 +41,10 @@ const TIMEOUT_SECONDS = 10;
 export const observeCluster = (spec: ClusterSpec, fleet: Fleet, signal: AbortSignal): Promise<Observation> =>
   observeWith(spec, fleet, () => ({ addresses: [] }), signal);
 
+/** Like `observeCluster`, with only the facts that identify a host: enough for the cluster's state, but not for a planner. */
+export const identifyCluster: typeof observeCluster = (spec, fleet, signal) =>
+  observeWith(spec, fleet, () => ({ addresses: [], programs: [], onlyIdentity: true }), signal);
+
 /**
  * Like `observeCluster`, plus the facts that only preflight checks need. These are slow: a host pings the VIP, which takes a
  * second if it is unused, and benchmarks its disk.

@@ -17,12 +17,14 @@ const readClock = (): NodeRequest<ClockReading> => ({
   }),
 });
 
-function readSections({ programs, paths, addresses, accounts = [], disk, nameservers }: FactsQuery): NodeRequest<Sections> {
+function readSections(query: FactsQuery): NodeRequest<Sections> {
+  const { programs, paths, addresses, accounts = [], disk, nameservers, onlyIdentity } = query;
   const marker = randomUUID();
   return {
     verb: 'facts',
     args: [
       marker,
+      ...(onlyIdentity ? ['only:identity'] : []),
       ...programs,
       ...paths,
       ...addresses,

@@ -53,8 +53,9 @@ export async function findCluster(
   signal: AbortSignal,
   extraHosts: readonly string[] = [],
   deletedRecord?: ClusterRecord,
+  observe = observeCluster,
 ): Promise<ExistingCluster | { readonly state: ClusterState }> {
-  const observation = await observeCluster(spec, fleet, signal);
+  const observation = await observe(spec, fleet, signal);
   refuseForeignHosts(workspace, observation.facts);
   const stored = (await loadOrDeriveRecord(workspace, observation)) ?? deletedRecord;
   const { uid } = workspace.cluster;
@@ -86,6 +87,7 @@ interface SurveyOptions {
   readonly optionalHosts?: ReadonlySet<string>;
   readonly extraHosts?: readonly string[];
   readonly deletedRecord?: ClusterRecord | undefined;
+  readonly observe?: typeof observeCluster;
   /** May refuse hosts, which are then treated as if they had failed. */
   readonly check?: (cluster: ExistingCluster) => void;
 }
@@ -96,11 +98,11 @@ export function surveyCluster(
   spec: ClusterSpec,
   connected: Fleet,
   signal: AbortSignal,
-  { optionalHosts = listWorkerNames(spec), extraHosts, deletedRecord, check }: SurveyOptions = {},
+  { optionalHosts = listWorkerNames(spec), extraHosts, deletedRecord, observe, check }: SurveyOptions = {},
 ): Promise<readonly [Awaited<ReturnType<typeof findCluster>>, Fleet]> {
   stage('survey');
   return retryWithoutFaultyHosts(connected, optionalHosts, async (fleet) => {
-    const found = await findCluster(workspace, spec, fleet, signal, extraHosts, deletedRecord);
+    const found = await findCluster(workspace, spec, fleet, signal, extraHosts, deletedRecord, observe);
     if (!('record' in found)) return found;
     if (isDeployed(found.record) && deletedRecord === undefined) throwAll(refuseMistakenHosts(found.site, found.record));
     check?.(found);

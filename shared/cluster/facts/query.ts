@@ -12,6 +12,8 @@ export interface FactsQuery {
   readonly disk?: string;
   /** On a new host: whether its nameservers are queried, which takes a second if one is silent. */
   readonly nameservers?: boolean;
+  /** Only the host's name, ids, keys, architecture, IPv4 addresses and `paths`, for a fraction of the time. Other facts are empty. */
+  readonly onlyIdentity?: true;
 }
 
 /** The data directories of a node. */

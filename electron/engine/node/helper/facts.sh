@@ -3,11 +3,17 @@
 # The time in nanoseconds, or in seconds if date does not support %N.
 verb_clock() { date +%s%N; }
 
-# MARK (PROGRAM|/PATH|ADDRESS|account:USER|disk:PATH|dns:PORT)...: prints sections, each after a line `MARK NAME`. The client chooses a random
-# marker, so that no file can imitate it.
+# MARK [only:identity] (PROGRAM|/PATH|ADDRESS|account:USER|disk:PATH|dns:PORT)...: prints sections, each after a line `MARK NAME`. The client
+# chooses a random marker, so that no file can imitate it.
 verb_facts() {
   mark=$1
   shift
+  if [ "${1-}" = only:identity ]; then
+    identify_host "$@"
+    # without iproute2 the addresses are read from these
+    command -v ip >/dev/null || kernel_sections route:/proc/net/route fib:/proc/net/fib_trie
+    return 0
+  fi
   for wanted; do
     case $wanted in
       dns:*) [ -e "$state/cluster" ] || { print_resolver | probe_nameservers "${wanted#*:}" >"$run/nameservers.$$" & } ;;
@@ -15,12 +21,11 @@ verb_facts() {
       *) probe_address "$wanted" & ;;
     esac
   done
-  section hostname /proc/sys/kernel/hostname
+  identify_host "$@"
   # a hostname that was set by hand or by DHCP is lost at the next boot
   static_name= current_name=
   { IFS= read -r static_name </etc/hostname; current_name=$(cat /proc/sys/kernel/hostname); } 2>/dev/null
   [ "$static_name" = "$current_name" ] || heading transient-name
-  section machine-id /etc/machine-id
   section os-release /etc/os-release
   kernel_sections product-uuid:/sys/class/dmi/id/product_uuid kernel:/proc/sys/kernel/osrelease memory:/proc/meminfo swaps:/proc/swaps \
     mounts:/proc/mounts cgroups:/proc/cgroups cgroup-controllers:/sys/fs/cgroup/cgroup.controllers route:/proc/net/route \
@@ -30,10 +35,6 @@ verb_facts() {
   heading ipv6-settings && list_ipv6_settings
   # the file remains after the package is removed
   ! command -v ufw >/dev/null || section ufw /etc/ufw/ufw.conf
-  section ssh-ed25519 /etc/ssh/ssh_host_ed25519_key.pub
-  section ssh-ecdsa /etc/ssh/ssh_host_ecdsa_key.pub
-  section ssh-rsa /etc/ssh/ssh_host_rsa_key.pub
-  section cluster "$state/cluster"
   [ -e "$state/cluster" ] || new_host "$@"
   heading switched-off
   for key in ipv4/ip_forward bridge/bridge-nf-call-iptables; do
@@ -41,15 +42,12 @@ verb_facts() {
     read -r value <"/proc/sys/net/$key"
     [ "$value" = 1 ] || echo "net.${key%/*}.${key#*/}"
   done 2>/dev/null
-  heading machine && uname -m
   heading cpus && { nproc 2>/dev/null || cat /sys/devices/system/cpu/online; }
   heading cpu-flags && grep -m 1 '^flags' /proc/cpuinfo 2>/dev/null
   proxies
   heading space && timeout 5 df -P -k 2>/dev/null
   # with explicit paths: otherwise df omits devices that are mounted twice, and hangs on an unresponsive network share
   timeout 5 df -P -k $(sed -n 's,^/dev/[^ ]* \(/[^ \\]*\) .*,\1,p' /proc/mounts) 2>/dev/null
-  heading cards && list_nics
-  heading addresses && ip -o -4 addr show 2>/dev/null
   # a pattern matches only loaded units, as all enabled ones are; for a name, systemd would search its directories
   services=$(systemctl show -p Id -p UnitFileState -p ActiveState [f]irewalld.service [u]fw.service [n]ftables.service [i]ptables.service \
     [n]etfilter-persistent.service [c]hronyd.service [c]hrony.service systemd-timesyncd.service 2>/dev/null)
@@ -68,15 +66,6 @@ verb_facts() {
   for wanted; do
     case $wanted in /* | *:*) ;; *[!0-9.]*) command -v "$wanted" >/dev/null && printf '%s\n' "$wanted" ;; esac
   done
-  heading present
-  [ ! -d /run/systemd/system ] || echo /run/systemd/system
-  [ ! -e /etc/selinux/config ] || echo /etc/selinux/config
-  for wanted; do
-    case $wanted in
-      /*/\*) ! ls -A "${wanted%\*}" 2>/dev/null | grep -qvxF lost+found || printf '%s\n' "$wanted" ;; # any entry of a directory
-      /*) [ ! -e "$wanted" ] || printf '%s\n' "$wanted" ;;
-    esac
-  done
   wait
   heading answered
   for wanted; do
@@ -86,6 +75,28 @@ verb_facts() {
   heading arp && cat /proc/net/arp
   heading neighbours && ip -4 neigh show 2>/dev/null
   return 0
+}
+
+# Which machine this is, the cluster that it belongs to, and which of the paths among the arguments exist.
+identify_host() {
+  section hostname /proc/sys/kernel/hostname
+  section machine-id /etc/machine-id
+  section ssh-ed25519 /etc/ssh/ssh_host_ed25519_key.pub
+  section ssh-ecdsa /etc/ssh/ssh_host_ecdsa_key.pub
+  section ssh-rsa /etc/ssh/ssh_host_rsa_key.pub
+  section cluster "$state/cluster"
+  heading machine && uname -m
+  heading cards && list_nics
+  heading addresses && ip -o -4 addr show 2>/dev/null
+  heading present
+  [ ! -d /run/systemd/system ] || echo /run/systemd/system
+  [ ! -e /etc/selinux/config ] || echo /etc/selinux/config
+  for wanted; do
+    case $wanted in
+      /*/\*) ! ls -A "${wanted%\*}" 2>/dev/null | grep -qvxF lost+found || printf '%s\n' "$wanted" ;; # any entry of a directory
+      /*) [ ! -e "$wanted" ] || printf '%s\n' "$wanted" ;;
+    esac
+  done
 }
 
 heading() { printf '\n%s %s\n' "$mark" "$1"; }

@@ -4,6 +4,7 @@ import { type AppRequest, appOperation } from '../../../../shared/operations/app
 import { refusalInState, states } from '../../../../shared/operations/operation.ts';
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
 import { listSpecCharts } from '../../cluster/apps/status.ts';
+import { identifyCluster } from '../../cluster/observe.ts';
 import { listMissingBlobs } from '../../hosts/distribution/missing-blobs.ts';
 import { startBlobDistribution } from '../../hosts/distribution/start-distribution.ts';
 import type { RunWithoutSpec } from '../deployment.ts';
@@ -13,7 +14,7 @@ import { type AppCluster, prepareApp } from './prepare.ts';
 
 async function connect(context: PrepareContext, signal: AbortSignal): Promise<AppCluster> {
   const spec = await loadSpecWithAccess(context.workspace, context.spec);
-  const [found, fleet] = await surveyCluster(context, spec, await context.connect(spec), signal);
+  const [found, fleet] = await surveyCluster(context, spec, await context.connect(spec), signal, { observe: identifyCluster });
   const { kind } = found.state;
   if (!('record' in found) || !isDeployed(found.record) || (kind !== states.running && kind !== states.degraded))
     throw new ProblemError(refusalInState('app', appOperation.titles, kind));

@@ -24,6 +24,8 @@ const files = {
   'ssh-ed25519': '/etc/ssh/ssh_host_ed25519_key.pub',
 } as const;
 
+const identitySections = /^(hostname|machine-id|ssh-.*|cluster|machine|cards|addresses|present)$/;
+
 /** Handles the request `facts`. Its arguments are a section marker, then the binaries, paths and addresses to look for. */
 export async function printFacts(helper: Helper, [marker = '', ...queries]: readonly string[]): Promise<string> {
   const { machine, cluster, state: stateDir, signal } = helper;
@@ -70,7 +72,8 @@ export async function printFacts(helper: Helper, [marker = '', ...queries]: read
     ['answered', lines(addresses.filter((address) => macs.get(address) !== undefined))],
     ['arp', formatArpTable(machine, macs)],
   ];
-  return sections.map(([name, text]) => (text === undefined ? '' : `\n${marker} ${name}\n${text}`)).join('');
+  const asked = queries[0] === 'only:identity' ? sections.filter(([name]) => identitySections.test(name)) : sections;
+  return asked.map(([name, text]) => (text === undefined ? '' : `\n${marker} ${name}\n${text}`)).join('');
 }
 
 const lines = (all: readonly string[]): string => all.map((line) => `${line}\n`).join('');
