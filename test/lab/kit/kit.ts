@@ -8,6 +8,7 @@ import { hasCommand } from '../needs.ts';
 import { layerTar } from '../rootfs.ts';
 import type { Lab } from '../settings.ts';
 import {
+  assertVersionKept,
   condaForge,
   condaForgePath,
   goBuild,
@@ -88,7 +89,10 @@ async function build(lab: Lab, recipe: Recipe, work: string, signal: AbortSignal
   }
   // With replaced modules the requirements have to be computed; otherwise the module's own are used.
   // -e, because the modules that only their tests need may not be served.
-  if (recipe.replace) await go('mod', 'tidy', '-e');
+  if (recipe.replace) {
+    await go('mod', 'tidy', '-e');
+    assertVersionKept(recipe, await readFile(join(source, 'go.mod'), 'utf8'));
+  }
   for (const name of Object.keys(recipe.programs)) await go(...goBuild(recipe, name, join(work, name)));
   await rm(source, { recursive: true });
 }

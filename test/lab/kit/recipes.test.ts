@@ -1,13 +1,22 @@
 import { describe, expect, it } from 'vitest';
 import { binaryDownloads } from '../../../shared/catalog/downloads.ts';
 import { defaultVersion } from '../../../shared/catalog/releases.ts';
-import { catalogued, goBuild, goMod, kubernetes, recipesFor, unserved } from './recipes.ts';
+import { assertVersionKept, catalogued, goBuild, goMod, kubernetes, recipesFor, unserved } from './recipes.ts';
 
 describe('a build recipe', () => {
   it("pins Kubernetes' staging modules to the matching version", () => {
     const lines = goMod(kubernetes('1.35.4')).split('\n');
     expect(lines).toContain('require k8s.io/kubernetes v1.35.4');
     expect(lines).toContain('replace k8s.io/kubelet => k8s.io/kubelet v0.35.4');
+  });
+
+  it('refuses another version that Go has put in the place of one that is not served', () => {
+    const recipe = kubernetes('1.38.0');
+    const tidied = (line: string) => `tool k8s.io/kubernetes/cmd/kubeadm\n\nrequire (\n\t${line} // indirect\n)\n`;
+    expect(() => assertVersionKept(recipe, tidied('k8s.io/kubernetes v1.37.4'))).toThrow('Go chose v1.37.4 of k8s.io/kubernetes');
+    expect(() => assertVersionKept(recipe, tidied('k8s.io/kubelet v0.38.0'))).toThrow('Go chose no version');
+    expect(() => assertVersionKept(recipe, tidied('k8s.io/kubernetes v1.38.0'))).not.toThrow();
+    expect(() => assertVersionKept(recipe, goMod(recipe))).not.toThrow();
   });
 
   it('sets the version of the binary', () => {

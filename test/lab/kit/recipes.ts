@@ -208,6 +208,26 @@ export function goMod({ name, version, module, programs, replace }: Recipe): str
   ].join('\n');
 }
 
+/**
+ * `go mod tidy -e` drops a module whose source the proxy refuses, and `go build` then takes the newest listed version. The
+ * programs would still report the recipe's version, which the linker sets.
+ * @throws if the tidied go.mod does not require the recipe's version
+ */
+export function assertVersionKept({ module, version }: Recipe, tidied: string): void {
+  if (module === undefined) return;
+  const required = tidied
+    .split('\n')
+    .map((line) =>
+      line
+        .replace(/^require /, '')
+        .trim()
+        .split(' '),
+    )
+    .find(([path]) => path === module)?.[1];
+  if (required !== `v${version}`)
+    throw new Error(`Go chose ${required ?? 'no version'} of ${module}; \`go mod download ${module}@v${version}\` may say why`);
+}
+
 /** The arguments of `go build` for one program. */
 export function goBuild(
   { programs, suites = [], tags = [], cgo = false, variables = {} }: Recipe,
