@@ -28,6 +28,28 @@ test('three masters behind a VIP have no finding', () => {
   expect(judge(healthy)).toEqual(['yes yes yes']);
 });
 
+test('nodes with containerd 1.x are named in one piece of advice', () => {
+  const objects = healthy.objects ?? expect.unreachable();
+  const runtimes = new Map([
+    ['m1', 'containerd://1.6.20~ds1'],
+    ['m2', 'cri-o://1.36.0'],
+    ['m3', 'containerd://2.1.4'],
+    ['w1', 'containerd://1.7.28'],
+  ]);
+  const nodes = new Map([...objects.workloads.nodes].map(([name, node]) => [name, { ...node, runtime: runtimes.get(name) }]));
+  const cluster = { ...healthy, objects: { ...objects, workloads: { ...objects.workloads, nodes } } };
+  expect(assess(cluster, { name: 'shop', now }).assessment).toMatchObject({
+    verdict: assess(healthy, { name: 'shop', now }).assessment.verdict,
+    findings: [
+      {
+        severity: 'advice',
+        problem: { params: { finding: 'containerd-old' } },
+        details: ['m1: containerd 1.6.20~ds1', 'w1: containerd 1.7.28'],
+      },
+    ],
+  });
+});
+
 test.each<[string, ObservedHost, string[]]>([
   ['a worker that uses one master’s address', observedHost('w1', server('10.0.0.11')), ['yes no yes', 'endpoint-single w1']],
   ['a master that uses its own API server', observedHost('m2', server('10.0.0.12')), ['yes yes yes']],

@@ -162,7 +162,7 @@ function checkSinglePoints(cluster: DiscoveredCluster): Diagnosis[] {
   });
 }
 
-function checkUpkeep({ hosts }: DiscoveredCluster, status: ClusterStatus): Diagnosis[] {
+function checkUpkeep({ hosts, objects }: DiscoveredCluster, status: ClusterStatus): Diagnosis[] {
   const masters = hosts.filter(isMaster);
   const withKey = new Set(
     hosts.flatMap(({ certificates }) => certificates.flatMap(({ pin, keyPath }) => (keyPath ? [pin] : []))),
@@ -178,9 +178,14 @@ function checkUpkeep({ hosts }: DiscoveredCluster, status: ClusterStatus): Diagn
     if (end === undefined) return releases.every(({ minor }) => minor > minorOf(version)) ? [version] : [];
     return end < new Date(status.at).toISOString().slice(0, 10) ? [`${version} (${end})`] : [];
   });
+  // containerd 1.x lacks the CRI call RuntimeConfig, which the kubelet is going to require (KEP-4033)
+  const oldRuntimes = [...(objects?.workloads.nodes ?? [])].flatMap(([name, { runtime }]) =>
+    runtime?.startsWith('containerd://1.') ? [`${name}: ${runtime.replace('://', ' ')}`] : [],
+  );
   return [
     ...report(upkeepWarning, 'no-backup', hasBackup ? [] : ['']),
     ...report(upkeepAdvice, 'kubernetes-unsupported', unsupported),
+    ...report(upkeepAdvice, 'containerd-old', oldRuntimes),
     ...report(
       upkeepAdvice,
       'authority-key-missing',

@@ -25,7 +25,7 @@ test('one master leads to all nodes, through it if they are not reachable direct
     ['master-1', 'master-2', 'master-3', 'worker-1'].map((name) => `${name} ready`),
   );
   expect({ works, redundancy }).toEqual({ works: 'yes', redundancy: 'no' });
-  expect(codes).toEqual(['endpoint-single', 'no-backup', 'kubernetes-unsupported']);
+  expect(codes).toEqual(['endpoint-single', 'no-backup', 'kubernetes-unsupported', 'other']);
   expect(await site.api['clusters.list']({}, signal)).toMatchObject({
     clusters: [{ name: 'shop', health: { verdict: 'at-risk' } }],
   });

@@ -99,6 +99,16 @@ export const findingTexts = {
     ],
     zh: ['节点通过 dockershim 使用 Docker，Kubernetes 1.24 已将其移除', '升级前请改用 containerd 或 cri-dockerd。'],
   },
+  'containerd-old': {
+    en: [
+      'Nodes run containerd 1.x, which Kubernetes will stop supporting',
+      'Upgrade containerd to 2.0 or later. The end of support was announced for Kubernetes 1.38.',
+    ],
+    zh: [
+      '节点使用 containerd 1.x，Kubernetes 将不再支持它',
+      '请将 containerd 升级到 2.0 或更高版本。上游曾宣布自 Kubernetes 1.38 起停止支持。',
+    ],
+  },
   'authority-key-missing': {
     en: [
       'A CA’s private key was not found on any host',
@@ -131,7 +141,7 @@ const describe = (language: Language, separator: string) => (p: Params) => {
   return { what, found: p.details.join(separator), expected: consequences[p.bearing][language], remedies: [remedy] };
 };
 
-/** The findings that only an adopted cluster can have. Their released codes are the values of `finding`. */
+/** The findings that only an adopted cluster can have. The assessment's code is `finding`, or `other` if it has no such code. */
 export const adoptFindings = {
   'adopt.finding': kind<Params>({ retry: false, isNotice: true, en: describe('en', ', '), zh: describe('zh', '、') }),
 };
