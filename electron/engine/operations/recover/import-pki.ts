@@ -36,7 +36,7 @@ interface Known {
 }
 
 /**
- * Reads a cluster's PKI from its masters, with the CA extension or rotation that they are in. Keys that no master has are taken
+ * Reads a cluster's PKI from its masters and etcd hosts, with the CA extension or rotation that they are in. Keys that no master has are taken
  * from the workspace if they match. Changes nothing.
  */
 export async function readClusterPki(
@@ -62,7 +62,8 @@ export async function readClusterPki(
     isEtcdStacked: site.spec.etcd.topology === 'stacked',
   };
   const merged: ClusterPki = { certificates: {}, secrets: secretsKey === undefined ? {} : { [encryptionKey]: secretsKey } };
-  for (const { pki } of evidence.masters.toReversed()) {
+  // the masters come last, so that their CAs count
+  for (const { pki } of [...evidence.masters, ...evidence.workers.filter(({ etcd }) => etcd)].toReversed()) {
     Object.assign(merged.certificates, pki.certificates);
     Object.assign(merged.secrets, pki.secrets);
   }

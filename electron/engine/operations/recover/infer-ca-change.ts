@@ -2,6 +2,7 @@
 import { createPublicKey } from 'node:crypto';
 import { type CaChange, type CaPhase } from '../../../../shared/cluster/certificates/ca-change.ts';
 import { kubernetesAnchor, pkiNames } from '../../../../shared/model/pki-names.ts';
+import { type ControlPlaneRoles, isControlPlane } from '../../../../shared/spec/roles.ts';
 import type { Generations } from '../../cluster/material/ca-generations.ts';
 import { type Authorities, authorityNames } from '../../secrets/pki/authorities.ts';
 import { selfSigned } from '../../secrets/pki/authority.ts';
@@ -15,9 +16,10 @@ export type Progress = Pick<CaChange, 'phase' | 'isPaused'>;
 export interface CaEvidence {
   /** In the spec's order, in which release 0.4.0 updated them. */
   readonly masters: readonly NodePki[];
+  /** The other nodes, with the etcd hosts. */
   readonly workers: readonly NodePki[];
   /** The nodes whose files were not read. */
-  readonly unread: readonly { readonly master: boolean }[];
+  readonly unread: readonly ControlPlaneRoles[];
   /** The CA file in `cluster-info`, and whether the run that published it has restarted CoreDNS, which is its last change. */
   readonly published?: { readonly ca: string; readonly hasEnded: boolean } | undefined;
   /** The phase according to the record. Release 0.4.0 recorded none. */
@@ -93,6 +95,9 @@ function listTrusted({ masters, earlier, recorded, published }: CaEvidence, role
   );
 }
 
+/** The nodes that have etcd's CA: its members, and the masters as their clients. */
+const listEtcdUsers = ({ masters, workers }: CaEvidence): NodePki[] => [...masters, ...workers.filter(({ etcd }) => etcd)];
+
 /** Whether a node signs with a CA, or presents a certificate of it. */
 const uses = (node: NodePki, role: Role, { id, pem }: Ca): boolean =>
   trustedBy(node, role)[0]?.id === id ||
@@ -120,7 +125,8 @@ export function inferProgress(evidence: CaEvidence): Progress | undefined {
     return all.length > 1 && nodes.every((node) => all.every(({ id }) => trustedBy(node, role).some((ca) => ca.id === id)));
   };
   // an interrupted undo looks like an interrupted trust, and the same phases may follow both
-  if (!roles.every((role) => trustAll(masters, role)) || !trustAll(workers, 'kubernetes'))
+  const holdersOf = (role: Role) => (role === 'etcd' ? listEtcdUsers(evidence) : masters);
+  if (!roles.every((role) => trustAll(holdersOf(role), role)) || !trustAll(workers, 'kubernetes'))
     return { phase: usesOld() ? 'trust' : 'drop', isPaused: false };
   const nodes = [...masters, ...workers];
   const caFile = masters[0]?.pki.certificates[pkiNames.kubernetesAuthority.certificate];
@@ -149,11 +155,13 @@ function inferWithSingleCas(evidence: CaEvidence): CaPhase | undefined {
   return differsOnMasters || isOutdated(others, current) ? 'extend' : undefined;
 }
 
-/** Finds a private key, on the masters or in the workspace. */
-export function findKey({ masters, keys }: CaEvidence, certificate: string): string | undefined {
-  const onMasters = masters.flatMap(({ pki }) => roles.flatMap((role) => pki.secrets[authorityNames[role].key] ?? []));
+/** Finds a private key, on the hosts or in the workspace. */
+export function findKey(evidence: CaEvidence, certificate: string): string | undefined {
+  const onHosts = listEtcdUsers(evidence).flatMap(({ pki }) =>
+    roles.flatMap((role) => pki.secrets[authorityNames[role].key] ?? []),
+  );
   const id = keyPairId(certificate);
-  return id === undefined ? undefined : [...onMasters, ...keys].find((key) => keyPairId(key) === id);
+  return id === undefined ? undefined : [...onHosts, ...evidence.keys].find((key) => keyPairId(key) === id);
 }
 
 /** Builds the files of some CAs. Under a company's CA, the Kubernetes CA also has its self-signed certificate. */
@@ -208,8 +216,8 @@ export function inferRotation(evidence: CaEvidence, progress: Progress): Progres
   // an external etcd needs no key of its CA as long as every member keeps its certificates
   const signsAllMembers = ({ pem }: Ca): boolean =>
     !isEtcdStacked &&
-    !(isSwitching && !isPaused && unread.some(({ master }) => master)) &&
-    masters.every(({ presented }) => {
+    !(isSwitching && !isPaused && unread.some(isControlPlane)) &&
+    listEtcdUsers(evidence).every(({ presented }) => {
       const leaves = presented.filter((leaf) => listTrusted(evidence, 'etcd').some((ca) => isSignedBy(leaf, ca.pem)));
       return leaves.every((leaf) => isSignedBy(leaf, pem));
     });
@@ -220,7 +228,7 @@ export function inferRotation(evidence: CaEvidence, progress: Progress): Progres
     const older = all.filter((ca) => ca !== newest);
     const usable = older.filter(hasKey);
     // a rotation that has started again may sign with another than the oldest
-    const inUse = usable.find((ca) => masters.some((node) => uses(node, role, ca)));
+    const inUse = usable.find((ca) => (role === 'etcd' ? listEtcdUsers(evidence) : masters).some((node) => uses(node, role, ca)));
     const old = inUse ?? usable[0] ?? (role === 'etcd' && !isSwitching ? older.find(signsAllMembers) : undefined);
     return { old, new: [newest].find((ca) => ca && (hasKey(ca) || (role === 'etcd' && signsAllMembers(ca)))) };
   };

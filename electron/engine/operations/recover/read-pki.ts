@@ -25,9 +25,10 @@ const maxFileBytes = 64 * 1024;
 export interface NodePki {
   readonly name: string;
   readonly master: boolean;
+  readonly etcd: boolean;
   /**
    * Of a master: the CAs, and every leaf certificate that is stored beside its key. The CA key of an external etcd is there only
-   * if automatic renewal is enabled. Of a worker: the Kubernetes CA.
+   * if automatic renewal is enabled. Of an etcd host: those of etcd, and the Kubernetes CA. Of a worker: the Kubernetes CA.
    */
   readonly pki: ClusterPki;
   /** The leaf certificates that it presents to other nodes. */
@@ -37,16 +38,17 @@ export interface NodePki {
 /** Reads the PKI of every connected node. A worker that fails is left out. Changes nothing. */
 export async function readNodePkis(site: Site, { nodes }: Pick<Fleet, 'nodes'>, signal: AbortSignal): Promise<NodePki[]> {
   const leaves = listLeafCertificates(site);
-  const readNode = async ({ name, master, layout: nodeLayout }: SiteNode): Promise<NodePki[]> => {
+  const readNode = async ({ name, master, etcd, layout: nodeLayout }: SiteNode): Promise<NodePki[]> => {
     const node = nodes.get(name);
     if (node === undefined) return [];
     const files: PkiFile[] = [
-      ...(master ? [...authorityFiles(site), ...leafFiles(leaves, name)] : [kubernetesCaFile]),
+      ...(master ? masterAuthorityFiles(site) : [kubernetesCaFile]),
+      ...(master || etcd ? [...etcdAuthorityFiles(site), ...leafFiles(leaves, name)] : []),
       { path: kubeletClientCertPath(nodeLayout), isLeaf: true },
     ];
     const requests = files.map(({ path }) => read(path, maxFileBytes));
     const texts = await node.request(requests, signal).catch((error: unknown) => {
-      if (master || !(error instanceof ProblemError)) throw error;
+      if (master || etcd || !(error instanceof ProblemError)) throw error;
     });
     if (texts === undefined) return [];
     const [pki, presented]: [ClusterPki, string[]] = [{ certificates: {}, secrets: {} }, []];
@@ -62,7 +64,7 @@ export async function readNodePkis(site: Site, { nodes }: Pick<Fleet, 'nodes'>, 
             .slice(0, 1),
         );
     });
-    return [{ name, master, pki, presented }];
+    return [{ name, master, etcd, pki, presented }];
   };
   return (await Promise.all(site.nodes.map(readNode))).flat();
 }
@@ -72,10 +74,9 @@ const kubernetesCaFile: PkiFile = {
   certificate: pkiNames.kubernetesAuthority.certificate,
 };
 
-function authorityFiles({ spec }: Site): PkiFile[] {
+function masterAuthorityFiles({ spec }: Site): PkiFile[] {
   const pki = layout.kubernetesPki;
-  const { etcdAuthority, kubernetesAuthority, frontProxyAuthority, serviceAccount } = pkiNames;
-  const stacked = spec.etcd.topology === 'stacked';
+  const { kubernetesAuthority, frontProxyAuthority, serviceAccount } = pkiNames;
   return [
     kubernetesCaFile,
     { path: `${pki}/ca.key`, secret: kubernetesAuthority.key },
@@ -83,10 +84,18 @@ function authorityFiles({ spec }: Site): PkiFile[] {
     { path: `${pki}/front-proxy-ca.key`, secret: frontProxyAuthority.key },
     { path: `${pki}/sa.pub`, certificate: serviceAccount.certificate },
     { path: `${pki}/sa.key`, secret: serviceAccount.key },
+    ...(spec.certificates.parent ? [{ path: layout.kubernetesAnchor, certificate: kubernetesAnchor }] : []),
+  ];
+}
+
+function etcdAuthorityFiles({ spec }: Site): PkiFile[] {
+  const pki = layout.kubernetesPki;
+  const { etcdAuthority } = pkiNames;
+  const stacked = spec.etcd.topology === 'stacked';
+  return [
     { path: stacked ? `${pki}/etcd/ca.crt` : etcdFiles(spec).ca, certificate: etcdAuthority.certificate },
     ...(stacked ? [{ path: `${pki}/etcd/ca.key`, secret: etcdAuthority.key }] : []),
     ...(!stacked && spec.certificates.autoRenew ? [{ path: autoRenewal.etcdAuthorityKey, secret: etcdAuthority.key }] : []),
-    ...(spec.certificates.parent ? [{ path: layout.kubernetesAnchor, certificate: kubernetesAnchor }] : []),
   ];
 }
 

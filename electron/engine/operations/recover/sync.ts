@@ -21,7 +21,7 @@ import { withCurrentAccess, withoutLogins } from '../../../../shared/spec/with-a
 import { noBundle } from '../../bundle/no-bundle.ts';
 import { type Observation, observeCluster } from '../../cluster/observe.ts';
 import { buildNodeIdentity, nodeAddressOf, findNodeObject, loadOrDeriveRecord } from '../../cluster/record.ts';
-import { listReplicaHosts, findNewestReplica, type LoadedReplica, readReplicas } from '../../cluster/replicas.ts';
+import { findNewestReplica, type LoadedReplica, readReplicas } from '../../cluster/replicas.ts';
 import { type Fleet, type ConnectOptions, withFleet } from '../../hosts/fleet.ts';
 import { latestDeployRequest } from '../../workspace/journal/run-request.ts';
 import { deleteNodeCredentials, loadClusterPki, readCertificateFiles } from '../../cluster/material/cluster-material.ts';
@@ -65,7 +65,7 @@ export async function syncWorkspace(
   const { uid } = workspace.cluster;
   const withHosts = <T>(spec: ClusterSpec, work: (fleet: Fleet, observation: Observation) => Promise<T>): Promise<T> =>
     withFleet(spec, connectOptions, signal, async (fleet) => {
-      if (!masterNames(spec).some((name) => fleet.nodes.has(name))) throwAll(fleet.unreachable);
+      if (!spec.nodes.some(({ name, roles }) => roles.includes('master') && fleet.nodes.has(name))) throwAll(fleet.unreachable);
       return work(fleet, await observeCluster(spec, fleet, signal));
     });
 
@@ -77,10 +77,10 @@ export async function syncWorkspace(
   const knownSpec = await loadSpecWithAccess(workspace, currentSpec);
   const { localRecord, replicas, observed } = await withHosts(knownSpec, async (fleet, observation) => ({
     localRecord: await loadOrDeriveRecord(workspace, observation),
-    replicas: await readReplicas(uid, masterNames(knownSpec), fleet, signal),
+    replicas: await readReplicas(uid, controlPlaneNames(knownSpec), fleet, signal),
     observed: observation.observed,
   }));
-  if (replicas.length === 0) throw new ProblemError(problem('recover.no-cluster', { hosts: masterNames(knownSpec) }));
+  if (replicas.length === 0) throw new ProblemError(problem('recover.no-cluster', { hosts: controlPlaneNames(knownSpec) }));
   if (
     localRecord &&
     !isMending &&
@@ -123,7 +123,7 @@ export async function syncWorkspace(
   });
 }
 
-const masterNames = (spec: ClusterSpec): string[] => onlyControlPlane(spec).nodes.map(({ name }) => name);
+const controlPlaneNames = (spec: ClusterSpec): string[] => onlyControlPlane(spec).nodes.map(({ name }) => name);
 
 /** The record's spec plus the nodes whose join has begun, so that the next apply finishes their join. */
 function specWithJoiningNodes({ spec, nodes }: ClusterRecord, currentSpec: ClusterSpec): ClusterSpec {
@@ -202,8 +202,8 @@ async function importMasterPki(
 ): Promise<void> {
   const memberFacts = new Map([...facts].filter(([, { cluster }]) => cluster === workspace.cluster.uid));
   const spec = { ...record.spec, nodes: record.spec.nodes.filter(({ name }) => identityOf(record, name)) };
-  if (!listReplicaHosts(record).some((name) => memberFacts.has(name)))
-    throw new ProblemError(problem('recover.no-cluster', { hosts: listReplicaHosts(record) }));
+  const masters = record.nodes.flatMap(({ name, master }) => (master ? [name] : []));
+  if (!masters.some((name) => memberFacts.has(name))) throw new ProblemError(problem('recover.no-cluster', { hosts: masters }));
   const site = assembleSite(spec, workspace.cluster.uid, record.stage === 'preparing' ? facts : memberFacts, noBundle.manifest, {
     record,
   });
