@@ -114,7 +114,12 @@ const recordedIdentity = (record: ClusterRecord | undefined, name: string): Node
  * Resolves a node with its host name: the recorded one, else the one in the spec, else the host's current one. A node that has
  * joined keeps its member, whatever the spec says, until `barque etcd move` takes it out.
  */
-const resolveNamedNode = (spec: ClusterSpec, node: NodeSpec, identity: NodeIdentity | undefined, current: string): NamedNode => {
+export const resolveNamedNode = (
+  spec: ClusterSpec,
+  node: NodeSpec,
+  identity: NodeIdentity | undefined,
+  current: string,
+): NamedNode => {
   const resolved = resolveNode(spec, node);
   if (identity === undefined) return withHostname(resolved, current);
   return { ...resolved, hostname: identity.hostname, etcd: identity.joined ? identity.etcd : resolved.etcd };

@@ -2,7 +2,7 @@ import { parseBackupTime } from '../../../../shared/cluster/backups/backup.ts';
 import { type ClusterRecord, identityOf, isDeployed } from '../../../../shared/cluster/record.ts';
 import { withCurrentIpv6 } from '../../../../shared/cluster/dual-stack.ts';
 import { isLeftBehind } from '../../../../shared/cluster/left-behind.ts';
-import { assembleSite, excludeNodes, type Site } from '../../../../shared/cluster/site.ts';
+import { resolveNamedNode, assembleSite, excludeNodes, type Site } from '../../../../shared/cluster/site.ts';
 import { deriveClusterState, withoutControlPlanes } from '../../../../shared/cluster/state.ts';
 import { isWorking } from '../../../../shared/cluster/status.ts';
 import { editedFiles } from '../../../../shared/health/drift.ts';
@@ -28,7 +28,6 @@ import { changeSummary } from '../../../../shared/operations/summary.ts';
 import { warning } from '../../../../shared/preflight/check.ts';
 import { problem, type Problem, ProblemError, throwAll } from '../../../../shared/problems/problem.ts';
 import type { ClusterSpec } from '../../../../shared/spec/cluster-spec.ts';
-import { resolveNode } from '../../../../shared/spec/resolve.ts';
 import { noBundle } from '../../bundle/no-bundle.ts';
 import { parseTrackedFiles, trackedFileRequests } from '../../cluster/examine/tracked-files.ts';
 import { loadClusterPki, saveClusterPki } from '../../cluster/material/cluster-material.ts';
@@ -55,7 +54,7 @@ import { prepareCaExtension } from './extend-cas.ts';
 import { expectMovedKeys, explainHostKey, moveHostKeys } from './host-keys.ts';
 import { findUnmanagedNodes, searchOldAddresses } from './search.ts';
 import { saveMovedSpec, updateExports } from './workspace.ts';
-import { etcdNodes, isControlPlane } from '../../../../shared/spec/roles.ts';
+import { isControlPlane } from '../../../../shared/spec/roles.ts';
 
 /** The record of a cluster that can be moved. @throws {ProblemError} `move.unsupported` */
 export async function readMovableRecord({ dir }: Workspace): Promise<ClusterRecord> {
@@ -212,7 +211,7 @@ export const prepareMove: Prepare<MoveRequest> = async (request, context, signal
 };
 
 const listNamedNodes = (spec: ClusterSpec, record: ClusterRecord) =>
-  spec.nodes.map((row) => ({ ...resolveNode(spec, row), hostname: identityOf(record, row.name)?.hostname ?? row.name }));
+  spec.nodes.map((row) => resolveNamedNode(spec, row, identityOf(record, row.name), row.name));
 
 /** Only a node at whose address nothing answers can be skipped. Any other failure may be another host. */
 function checkConnections(
@@ -220,11 +219,12 @@ function checkConnections(
   failures: readonly Problem[],
   { hosts, skipUnreachable }: MoveRequest,
 ): Problem[] {
-  const isMaster = ({ host = '' }: Problem) => identityOf(record, host)?.etcd === true;
   const unreachable = failures.filter(({ code }) => code === 'ssh.unreachable');
+  const reached = record.nodes.filter(({ name }) => !unreachable.some(({ host }) => host === name));
+  const isMaster = ({ host = '' }: Problem) => record.nodes.some((node) => node.name === host && isControlPlane(node));
   const workers = skipUnreachable ? [] : unreachable.filter((cause) => !isMaster(cause));
   const masters = unreachable.filter(isMaster);
-  const skipsMasters = skipUnreachable === true && masters.length < etcdNodes(record).length;
+  const skipsMasters = skipUnreachable === true && reached.some(({ master }) => master) && reached.some(({ etcd }) => etcd);
   return [
     ...failures.filter((cause) => !unreachable.includes(cause)).map((cause) => explainHostKey(cause, hosts)),
     ...(skipsMasters ? [] : masters).flatMap((cause) => [cause, problem('move.master-missing', {}, { host: cause.host })]),
