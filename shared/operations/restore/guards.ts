@@ -10,6 +10,7 @@ import type { NodeIdentity } from '../../model/identity.ts';
 import { type HostLayout, manifestPath } from '../../model/host-layout.ts';
 import { stoppedManifestPath } from '../../model/layout.ts';
 import { parseStaticPod } from '../../model/text/static-pod.ts';
+import { parseVariable } from '../../model/text/unit.ts';
 import { etcdClientPki } from '../planner/etcd.ts';
 import { encryptionConfigPath, encryptsSecrets } from '../planner/hardening.ts';
 import { type Problem, problem } from '../../problems/problem.ts';
@@ -65,25 +66,28 @@ export const checkAddresses = ({ nodes }: ObservedCluster): Problem[] =>
     .filter(({ nic }) => nic === undefined)
     .map(({ name: host, nodeAddress: address }) => problem('restore.address-gone', { address }, { host }));
 
-const apiServerQuery = ({ name: host, layout }: SiteNode): HostQuery => ({
+/** A file with the node's address: the API server's manifest, or the settings of an etcd host's member. */
+const addressQuery = ({ spec }: ObservedCluster, { name: host, layout, master }: SiteNode): HostQuery => ({
   host,
-  argv: ['cat', manifestPath(layout, 'kube-apiserver')],
+  argv: ['cat', master ? manifestPath(layout, 'kube-apiserver') : etcdSettingsPath(spec, layout)],
 });
 
-const movingMasters = ({ record, masters }: ObservedCluster): SiteNode[] =>
-  masters.filter(({ name }) => listMovingMasters(record).some((node) => node.name === name));
+const hasOtherAddress = ({ master, nodeAddress }: SiteNode, text: string): boolean =>
+  master
+    ? parseStaticPod(text).some(({ flags }) => (flags.get('advertise-address') ?? nodeAddress) !== nodeAddress)
+    : parseVariable(text, 'ETCD_INITIAL_ADVERTISE_PEER_URLS')?.startsWith(`https://${nodeAddress}:`) === false;
 
-/** The API server's manifest of each master with an unfinished move. */
-export const movedFilesQueries = (cluster: ObservedCluster): HostQuery[] => movingMasters(cluster).map(apiServerQuery);
+const movingHosts = ({ record, nodes }: ObservedCluster): SiteNode[] =>
+  nodes.filter(({ name }) => listMovingMasters(record).some((node) => node.name === name));
 
-/** Refuses masters whose files a move has not rewritten yet: the restore would stop the cluster, and they could not start. */
+/** That file of each master and etcd host with an unfinished move. */
+export const movedFilesQueries = (cluster: ObservedCluster): HostQuery[] =>
+  movingHosts(cluster).map((node) => addressQuery(cluster, node));
+
+/** Refuses hosts whose files a move has not rewritten yet: the restore would stop the cluster, and they could not start. */
 export const checkMovedFiles = (cluster: ObservedCluster, resultOf: QueryResultLookup): Problem[] =>
-  movingMasters(cluster)
-    .filter((node) =>
-      parseStaticPod(resultOf(apiServerQuery(node)).output).some(
-        ({ flags }) => (flags.get('advertise-address') ?? node.nodeAddress) !== node.nodeAddress,
-      ),
-    )
+  movingHosts(cluster)
+    .filter((node) => hasOtherAddress(node, resultOf(addressQuery(cluster, node)).output))
     .map(({ name: host }) => problem('health.move-unfinished', {}, { host }));
 
 /** An interrupted restore has moved a stacked member's manifest. */
