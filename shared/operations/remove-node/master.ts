@@ -1,4 +1,4 @@
-import { isServing } from '../../cluster/state.ts';
+import { answeringMasters, isServing } from '../../cluster/state.ts';
 import { resolveEndpoint } from '../../components/chosen.ts';
 import { chronyd } from '../../components/preparation/time/definition.ts';
 import type { StepId } from '../../plan/plan.ts';
@@ -37,11 +37,15 @@ export function checkQuorumAfterRemoval({ record, observed }: ObservedCluster, {
 }
 
 /** etcd's quorum protects neither the last master without a member, nor the members that masters without one connect to. */
-export function checkRolesRemain({ record: { nodes: all, spec } }: ObservedCluster, { nodes }: RemoveNodeRequest): Problem[] {
+export function checkRolesRemain({ record, observed }: ObservedCluster, { nodes }: RemoveNodeRequest): Problem[] {
+  const { nodes: all, spec } = record;
   const remains = ({ name }: { readonly name: string }): boolean => !nodes.includes(name);
   if (!hasEtcdRole(spec)) return [];
-  if (!all.some((node) => node.master && remains(node))) return [problem('leave.last-of-role', { role: 'master' })];
-  const needsHosts = all.some((node) => node.master && !node.etcd && remains(node));
+  const masters = all.filter((node) => node.master && remains(node));
+  if (masters.length === 0) return [problem('leave.last-of-role', { role: 'master' })];
+  if (!masters.some(({ name }) => answeringMasters(observed).includes(name)))
+    return masters.map(({ name: host }) => problem('node.unavailable', {}, { host }));
+  const needsHosts = masters.some(({ etcd }) => !etcd);
   return needsHosts && !hasEtcdRole({ nodes: spec.nodes.filter(remains) })
     ? [problem('leave.last-of-role', { role: 'etcd' })]
     : [];
