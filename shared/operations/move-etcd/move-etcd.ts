@@ -116,6 +116,6 @@ function retireMember(site: Site, node: SiteNode, asked: SiteNode, { requestedAt
     staticPods(node, [{ component: etcdBalancer.name, watch: [etcdBalancerFiles.pod] }]),
     { kind: 'no-service', unit: etcdUnit },
     ...removeScheduledBackup,
-    ...files.map((path) => ({ kind: 'absent', path }) as const),
+    ...[...files, node.layout.etcd].map((path) => ({ kind: 'absent', path }) as const),
   ];
 }

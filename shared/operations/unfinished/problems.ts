@@ -24,6 +24,7 @@ const lostHost = {
 const ways: Readonly<Record<Language, Ways>> = {
   en: {
     settings: [resume.en, 'To go back, apply the previous spec', lostHost.en],
+    'etcd-members': [resume.en, 'There is no way back: a removed member cannot return', lostHost.en],
     certificates: [resume.en, 'No way back is needed: the old and the new certificates have the same CAs', lostHost.en],
     'ca-expiry': [resume.en, 'No way back is needed: the CAs keep their keys', lostHost.en],
     'ca-keys': [{ cli: 'See the next phases: `barque certs list`', ui: 'Continue or undo it on the “Certificates” page' }],
@@ -44,6 +45,7 @@ const ways: Readonly<Record<Language, Ways>> = {
   },
   zh: {
     settings: [resume.zh, '如需回退，应用之前的配置', lostHost.zh],
+    'etcd-members': [resume.zh, '无法回退：已移除的成员无法恢复', lostHost.zh],
     certificates: [resume.zh, '无需回退：新旧证书由相同的 CA 签发', lostHost.zh],
     'ca-expiry': [resume.zh, '无需回退：CA 的密钥不变', lostHost.zh],
     'ca-keys': [{ cli: '查看后续阶段：`barque certs list`', ui: '在“证书”页面继续或撤销' }],
