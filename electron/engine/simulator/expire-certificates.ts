@@ -13,13 +13,16 @@ interface Authority {
   readonly key: KeyObject;
 }
 
-/** Makes every leaf certificate of a simulated host expire now, with the same keys, names and issuers. CAs are kept. */
-export function expireCertificates(machine: Machine): void {
+/**
+ * Makes every leaf certificate of a simulated host expire now, with the same keys, names and issuers. CAs are kept.
+ * @param caKeys of the CAs whose keys are not on the host
+ */
+export function expireCertificates(machine: Machine, caKeys: readonly string[] = []): void {
   const { files } = machine;
   const paths = [...files.entries()].flatMap(([path, { type }]) =>
     type === 'file' && certificateDirectories.some((directory) => path.startsWith(directory)) ? [path] : [],
   );
-  const authorities = paths.flatMap((path) => readAuthority(machine, path) ?? []);
+  const authorities = paths.flatMap((path) => readAuthority(machine, path, caKeys) ?? []);
   const expiresAt = new Date(Math.floor(machine.date() / 1000) * 1000);
   // time passes for what is in memory too
   machine.loadedAtStart.clear();
@@ -37,11 +40,13 @@ export function expireCertificates(machine: Machine): void {
   }
 }
 
-/** Reads the CA certificate at `path` and the key file next to it; undefined if it is not a CA or has no key. */
-function readAuthority({ files }: Machine, path: string): Authority | undefined {
+/** Reads the CA certificate at `path`, with the key file next to it or one of `caKeys`; undefined if it is not a CA or has no key. */
+function readAuthority({ files }: Machine, path: string, caKeys: readonly string[]): Authority | undefined {
   const certificate = parseCertificate(files.text(path) ?? '');
   const keyPaths = [path.replace(/\.(crt|pem)$/, '.key'), path.replace(/\.pem$/, '-key.pem')];
-  const key = keyPaths.filter((one) => one !== path).flatMap((one) => files.text(one) ?? [])[0];
+  const key =
+    keyPaths.filter((one) => one !== path).flatMap((one) => files.text(one) ?? [])[0] ??
+    caKeys.find((one) => certificate?.checkPrivateKey(createPrivateKey(one)));
   return certificate?.ca === true && key !== undefined ? { certificate, key: createPrivateKey(key) } : undefined;
 }
 

@@ -60,8 +60,8 @@ export interface FaultInjector {
   readonly fillEtcd: (shares: { readonly live: number; readonly history: number }) => void;
   /** Starts the unit that renews certificates automatically. It runs until it is stopped. */
   readonly startAutoRenewal: () => void;
-  /** Makes every leaf certificate expire now, if the CA's key is on the host. */
-  readonly expireCertificates: () => void;
+  /** Makes every leaf certificate expire now, if the CA's key is on the host or in `caKeys`. */
+  readonly expireCertificates: (caKeys?: readonly string[]) => void;
 }
 
 /** Creates the fault injector of a host. */
@@ -132,7 +132,7 @@ export const createFaultInjector = (host: Host): FaultInjector => {
         fillDatabase(local, shares);
       }),
     startAutoRenewal: () => machine.setUnit(autoRenewal.service, { active: 'activating' }),
-    expireCertificates: () => change(() => expireCertificates(machine)),
+    expireCertificates: (caKeys) => change(() => expireCertificates(machine, caKeys)),
   };
 };
 
