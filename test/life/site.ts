@@ -66,9 +66,11 @@ export interface Site extends Hosts {
   readonly say: (line: string) => void;
 }
 
-/** A deployed cluster of three masters and a worker, for pairs of operations. */
+/** A deployed cluster with three members of etcd and a worker, for pairs of operations. */
 export interface PairSite extends Hosts, Pick<Site, 'spare' | 'workspace' | 'bundles' | 'say'> {
-  readonly masters: readonly [string, string, string];
+  readonly masters: readonly [string, string, ...string[]];
+  /** The hosts on which the spec wants etcd's members: the masters, or the nodes with the role. */
+  readonly members: readonly [string, string, string];
   /** Set if another tool installed the cluster: what a spec would say of it, and how to name a master to a workspace. */
   readonly adopted?: { readonly spec: ClusterSpec; readonly enter: (workspace: string) => Promise<void> };
   readonly worker: string;

@@ -9,7 +9,7 @@ export interface Advice {
 
 /** The words that a command may have after its first, and its flags with literal values. Anything else is prose. */
 const commandPattern =
-  /\bbarque ([a-z]+(?: (?:sync|renew|extend-ca|rotate-ca|list|trust|switch-back|switch|drop|undo|defrag|remove|replace|uncordon|NODE|-b|--[a-z-]+|\d[\d./=]*\d)(?![\w-]))*)/g;
+  /\bbarque ([a-z]+(?: (?:sync|renew|extend-ca|rotate-ca|list|trust|switch-back|switch|drop|undo|defrag|move|remove|replace|uncordon|NODE|-b|--[a-z-]+|\d[\d./=]*\d)(?![\w-]))*)/g;
 
 export const findCommands = (text: string): string[][] =>
   [...text.replace(/\bapply (the spec|again)\b/gi, 'barque apply').matchAll(commandPattern)].map(([, words = '']) =>

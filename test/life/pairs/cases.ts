@@ -3,9 +3,13 @@ import { z } from 'zod';
 import type { RunEvent } from '../../../shared/operations/run/event.ts';
 
 export const topologies = ['stacked', 'external'] as const;
+/** Three hosts have the role `etcd`. In `etcd-moving` they have just joined, and the masters still have their members. */
+const kindsWithEtcdHosts = ['etcd-hosts', 'etcd-moving'] as const;
 /** An adopted cluster has stacked etcd, and operations of its own. */
-export const clusterKinds = [...topologies, 'adopted'] as const;
+export const clusterKinds = [...topologies, 'adopted', ...kindsWithEtcdHosts] as const;
 export type Topology = (typeof clusterKinds)[number];
+
+export const hasEtcdHosts = (topology: Topology): boolean => kindsWithEtcdHosts.some((kind) => kind === topology);
 
 /** Where the second operation is started: in the workspace of the first, or in a copy from before the first. */
 export const copies = ['same', 'copy'] as const;

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { hashOf, nameOf, type Prediction } from './cases.ts';
-import { findInvocation, invocationsOn } from './invocations.ts';
+import { findInvocation, firstsOn, situations } from './invocations.ts';
 import type { Matrix } from './matrix.ts';
 import { runPair, tidyUp } from './pair.ts';
 
@@ -15,7 +15,10 @@ export async function* drawChain(matrix: Matrix, length: number, seed: string): 
     assert.ok(draw < 20 * length, 'too few cases pass');
     const choose = <T>(what: string, all: readonly T[]): T =>
       all[hashOf(`${seed} ${draw} ${what}`) % all.length] ?? assert.fail(what);
-    const first = choose('first', invocationsOn(matrix.topology));
+    const first = choose(
+      'first',
+      firstsOn(matrix.topology).filter((one) => !situations.includes(one)),
+    );
     try {
       const stop = choose('stop', (await matrix.survey(first, false, healthy)).stops);
       const chosen = choose('case', matrix.listCases(first, stop));

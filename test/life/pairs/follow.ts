@@ -5,7 +5,7 @@ import { z } from 'zod';
 import type { BarqueResult } from '../../lab/scenarios/barque.ts';
 import { formatFinding } from '../../lab/scenarios/health/status.ts';
 import { type Advice, findCommands, listAdvice } from './advice.ts';
-import { type Args, formatArgs, hasStarted, listCodes, type Trial } from './trial.ts';
+import { type Args, formatArgs, hasStarted, listCodes, listControlPlane, type Trial } from './trial.ts';
 import { assessment } from '../../../shared/adopt/assessment.ts';
 
 /** Why a case has failed. `kind` and `cause` are the same for cases that fail alike. */
@@ -29,7 +29,7 @@ const maxRuns = 12;
 const report = z.object({ findings: z.array(z.object(healthFinding.shape)) }).optional();
 
 /** Findings that call for a command even if they are only advice. */
-const isUnfinished = ({ problem }: HealthFinding): boolean => /unfinished|rotating|node-cordoned/.test(problem.code);
+const isUnfinished = ({ problem }: HealthFinding): boolean => /unfinished|rotating|node-cordoned|move-pending/.test(problem.code);
 
 /** What keeps the cluster from being healthy, by `barque status`. */
 async function readStatus({ site, workspace }: Trial): Promise<{ isHealthy: boolean; problems: Problem[]; advice?: Advice[] }> {
@@ -84,19 +84,20 @@ export const adviceOf = ({ status, problems, notes }: BarqueResult): Advice[] =>
 /** A command that the operator may try. `prepare` changes hosts for it. */
 interface Option {
   readonly args: Args;
-  /** Tells it from the same command with another spec. */
+  /** Tells it from the same command with another spec, or on other hosts. */
   readonly purpose?: string;
   readonly prepare?: () => Promise<unknown>;
 }
 
-/** Whether two masters are dead or have no etcd data, so that only a backup is left. */
-async function hasLostMostMasters({ site, memory }: Trial): Promise<boolean> {
+/** Whether two members are dead or have no etcd data, so that only a backup is left. */
+async function hasLostMostMembers({ site, memory }: Trial): Promise<boolean> {
   const isRemoved = (host: string) => memory.begun.some(({ args }) => String(args) === `node,remove,${host}`);
+  const credentialsOf = (host: string) => (site.masters.includes(host) ? layout.adminConf : layout.kubeletConf);
   const isLost = async (host: string) =>
     host in memory.off
       ? memory.off[host] === 'dead'
-      : (memory.reinstalled.includes(host) || isRemoved(host)) && (await site.readFile(host, layout.adminConf)) === undefined;
-  return (await Promise.all(site.masters.map(isLost))).filter(Boolean).length > 1;
+      : (memory.reinstalled.includes(host) || isRemoved(host)) && (await site.readFile(host, credentialsOf(host))) === undefined;
+  return (await Promise.all(site.members.map(isLost))).filter(Boolean).length > 1;
 }
 
 /** Completes advice to commands. There are none if it does not apply, only looks, or destroys what the operator has not given up. */
@@ -117,6 +118,8 @@ async function listOptions(trial: Trial, { words, host }: Advice): Promise<Optio
     case 'certs extend-ca':
     case 'etcd defrag':
       return [{ args: words }];
+    case 'etcd move':
+      return [{ args: ['etcd', 'move', '-b', await trial.bundle()] }];
     case 'resume': {
       const resume = ['resume', '--confirm', (await trial.spec()).name];
       return flags.includes('-b')
@@ -138,12 +141,14 @@ async function listOptions(trial: Trial, { words, host }: Advice): Promise<Optio
         .filter((one) => one === host && !lostHosts.includes(one))
         .map((one) => ({
           args: [...(memory.move ?? ['move']), '--skip-unreachable'],
+          // a master and an etcd host may both be empty, and the cluster moves without both
+          purpose: site.masters.includes(one) && site.members.includes(one) ? '' : ` without ${one}`,
           prepare: () => trial.loseHost(one, 'dead'),
         }));
     case 'node uncordon':
       return [{ args: ['node', 'uncordon', host ?? site.worker] }];
     case 'node replace': {
-      const hosts = [...(host === undefined ? site.masters : [host])];
+      const hosts = host === undefined ? listControlPlane(site) : [host];
       const bundle = await trial.bundle();
       return hosts
         .filter((one) => lostHosts.includes(one) || (memory.reinstalled.includes(one) && host !== undefined))
@@ -167,7 +172,7 @@ async function listOptions(trial: Trial, { words, host }: Advice): Promise<Optio
     case 'restore': {
       if (flags.includes('--undo')) return [{ args: words }];
       const restore = ['restore', memory.backup, '--confirm', (await trial.spec()).name];
-      return [...again(command), ...((await hasLostMostMasters(trial)) ? [{ args: restore }] : [])];
+      return [...again(command), ...((await hasLostMostMembers(trial)) ? [{ args: restore }] : [])];
     }
     case 'adopt':
       return [{ args: ['adopt'], prepare: async () => site.adopted?.enter(trial.workspace) }];
@@ -178,12 +183,15 @@ async function listOptions(trial: Trial, { words, host }: Advice): Promise<Optio
   }
 }
 
+const listRemoved = (site: Trial['site'], nodes: readonly { readonly name: string }[]): string[] =>
+  listControlPlane(site).filter((host) => !nodes.some(({ name }) => name === host));
+
 /** What an operator does unasked: continue after an interruption, as the handbook says, and bring back what was removed on purpose. */
 async function listOwnOptions(trial: Trial): Promise<Option[]> {
   const { site, memory } = trial;
   const { name, nodes } = await trial.spec();
   const begun = memory.begun.filter(({ copy }) => copy === memory.copy);
-  const removed = site.masters.filter((master) => !nodes.some((node) => node.name === master));
+  const removed = listRemoved(site, nodes);
   const reinstallLostHosts = async () => {
     for (const host of Object.keys(memory.off)) await trial.reinstall(host);
   };
@@ -221,7 +229,7 @@ export async function followAdvice(trial: Trial, firstAdvice: readonly Advice[])
   const tried = new Map<string, string>();
   const [succeeded, prepared] = [new Array<string>(), new Array<string>()];
   const keyOf = ({ args, purpose = '' }: Option) =>
-    `${formatArgs(args).replace(/ --confirm \S+|(?<= -f) \S+/, purpose)}${memory.copy === 'copy' ? ' (copy)' : ''}`;
+    `${formatArgs(args).replace(/ --confirm \S+|(?<= -f) \S+/, '')}${purpose}${memory.copy === 'copy' ? ' (copy)' : ''}`;
   const findUntried = (options: readonly Option[]) => options.find((one) => !tried.has(keyOf(one)));
   const complete = async (all: readonly Advice[]) => (await Promise.all(all.map((one) => listOptions(trial, one)))).flat();
   let advice = firstAdvice;
@@ -233,9 +241,7 @@ export async function followAdvice(trial: Trial, firstAdvice: readonly Advice[])
     let option = findUntried([...withoutBackup, ...(await complete(advice)), ...(memory.owed ? [{ args: memory.owed }] : [])]);
     if (!option) {
       status ??= await readStatus(trial);
-      const isComplete =
-        (await trial.spec()).nodes.filter(({ roles }) => roles.includes('master')).length === site.masters.length;
-      if (status.isHealthy && isComplete) return undefined;
+      if (status.isHealthy && listRemoved(site, (await trial.spec()).nodes).length === 0) return undefined;
       option =
         findUntried(await complete([...listAdvice(status.problems), ...(status.advice ?? [])])) ??
         findUntried(await listOwnOptions(trial));

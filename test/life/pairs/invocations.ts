@@ -3,7 +3,7 @@ import { nodeAddressOf } from '../../../electron/engine/cluster/record.ts';
 import { layout } from '../../../shared/model/layout.ts';
 import type { RunOperation } from '../../../shared/operations/requests.ts';
 import type { Args, Trial } from './trial.ts';
-import type { Topology } from './cases.ts';
+import { hasEtcdHosts, type Topology } from './cases.ts';
 
 /** A command, after the hosts were prepared for it. */
 export interface Prepared {
@@ -30,10 +30,13 @@ export interface Invocation {
   readonly simulatedOnly?: true;
   /** It is no first of a pair, because a healthy cluster refuses it. */
   readonly needsUnfinished?: true;
+  /** Where the masters are the members, it equals another invocation. */
+  readonly needsEtcdHosts?: true;
 }
 
 const command = (name: string, ...args: Args): Invocation => ({ name, prepare: () => args });
 const adoptedToo = (invocation: Invocation): Invocation => ({ ...invocation, adopted: 'too' });
+const onEtcdHosts = (invocation: Invocation): Invocation => ({ ...invocation, needsEtcdHosts: true });
 const adoptedOnly = (name: string, ...args: Args): Invocation => ({ ...command(name, ...args), adopted: 'only' });
 const after =
   (...commands: readonly Args[]) =>
@@ -69,23 +72,49 @@ async function relocate(trial: Trial): Promise<Args | Prepared> {
   return { args, undo: () => boot(off).then(() => void (memory.move = move)) };
 }
 
-async function moveMaster(trial: Trial): Promise<Args | Prepared> {
+/** The hosts that an invocation is about. */
+type Group = 'masters' | 'members';
+
+async function moveHost(trial: Trial, group: Group): Promise<Args | Prepared> {
   const { site, memory } = trial;
-  const [, master] = site.masters;
+  const [, host] = site[group];
   // one move at a time, and only of a host that runs
-  if (memory.move !== undefined || master in memory.off) return memory.move ?? ['move'];
-  const from = nodeAddressOf(await site.describeHost(master));
-  const readdress = (address: string) => site.readdress(master, address, false).then(site.settle);
+  if (memory.move !== undefined || host in memory.off) return memory.move ?? ['move'];
+  const from = nodeAddressOf(await site.describeHost(host));
+  const readdress = (address: string) => site.readdress(host, address, false).then(site.settle);
   await readdress(otherAddress(from));
-  const args = ['move', await trial.writeInput('addresses.txt', `${master} ${otherAddress(from)}\n`)];
+  const args = ['move', await trial.writeInput('addresses.txt', `${host} ${otherAddress(from)}\n`)];
   memory.move = args;
   return { args, undo: () => readdress(from).then(() => void (memory.move = undefined)) };
 }
 
 const moveVip = async (trial: Trial): Promise<Args> => ['move', '--vip', otherAddress((await trial.spec()).endpoint.address)];
 
-/** The master that is off, if there is one: losing a second would cost the quorum. */
-const chooseVictim = ({ site, memory }: Trial): string => site.masters.find((host) => host in memory.off) ?? site.masters[1];
+/** The host that is off, if there is one: losing a second would cost the quorum, or the last API server. */
+const chooseVictim = ({ site, memory }: Trial, group: Group): string =>
+  site[group].find((host) => host in memory.off) ?? site[group][1];
+
+const removal = (name: string, group: Group): Invocation => ({
+  name,
+  prepare: (trial) => {
+    const host = chooseVictim(trial, group);
+    return ['node', 'remove', host, ...(host in trial.memory.off ? ['--gone'] : [])];
+  },
+});
+
+const replacement = (name: string, group: Group): Invocation => ({
+  name,
+  prepare: async (trial) => ({ args: await trial.replace(chooseVictim(trial, group)), isLasting: true }),
+});
+
+const oneOfEachRole = ({ site }: Trial): Args =>
+  [...new Set([site.masters[0], site.members[0], site.worker])].flatMap((host) => ['--node', host]);
+
+const moveEtcd: Invocation = {
+  name: 'move-etcd',
+  prepare: ({ site }) => ['etcd', 'move', '-b', site.bundles.deployed],
+  stopsAt: ['retire-etcd-member'],
+};
 
 /** Every operation needs an entry: the type and `pairs.test.ts` see to that. */
 export const invocationsByOperation: Readonly<Record<Exclude<RunOperation, 'app'>, readonly [Invocation, ...Invocation[]]>> = {
@@ -105,18 +134,17 @@ export const invocationsByOperation: Readonly<Record<Exclude<RunOperation, 'app'
   drill: [command('drill', 'drill', '--fault', 'api-server')],
   'extend-ca': [adoptedToo(command('extend-ca', 'certs', 'extend-ca'))],
   leave: [
-    {
-      name: 'remove-master',
-      prepare: (trial) => {
-        const master = chooseVictim(trial);
-        return ['node', 'remove', master, ...(master in trial.memory.off ? ['--gone'] : [])];
-      },
-    },
-    { name: 'replace-master', prepare: async (trial) => ({ args: await trial.replace(chooseVictim(trial)), isLasting: true }) },
+    removal('remove-master', 'masters'),
+    replacement('replace-master', 'masters'),
+    onEtcdHosts(removal('remove-member', 'members')),
+    onEtcdHosts(replacement('replace-member', 'members')),
   ],
   move: [{ name: 'relocate', prepare: relocate, stopsAt: ['recover-etcd'] }],
-  'move-etcd': [{ name: 'move-etcd', prepare: ({ site }) => ['etcd', 'move', '-b', site.bundles.deployed] }],
-  'move-nodes': [{ name: 'move-master', prepare: moveMaster }],
+  'move-etcd': [moveEtcd],
+  'move-nodes': [
+    { name: 'move-master', prepare: (trial) => moveHost(trial, 'masters') },
+    onEtcdHosts({ name: 'move-member', prepare: (trial) => moveHost(trial, 'members') }),
+  ],
   'node-maintenance': [
     { name: 'drain', adopted: 'too', prepare: ({ site }) => ['node', 'drain', site.worker] },
     {
@@ -130,12 +158,10 @@ export const invocationsByOperation: Readonly<Record<Exclude<RunOperation, 'app'
     {
       name: 'patch',
       simulatedOnly: true,
-      prepare: ({ site }) => ['patch', '-b', site.bundles.next, '--node', site.masters[0], '--node', site.worker],
+      prepare: (trial) => ['patch', '-b', trial.site.bundles.next, ...oneOfEachRole(trial)],
     },
   ],
-  reboot: [
-    { name: 'reboot', adopted: 'too', prepare: ({ site }) => ['reboot', '--node', site.masters[0], '--node', site.worker] },
-  ],
+  reboot: [{ name: 'reboot', adopted: 'too', prepare: (trial) => ['reboot', ...oneOfEachRole(trial)] }],
   release: [adoptedOnly('release', 'adopt', '--release')],
   renew: [adoptedToo(command('renew', 'certs', 'renew'))],
   repair: [
@@ -144,6 +170,18 @@ export const invocationsByOperation: Readonly<Record<Exclude<RunOperation, 'app'
       before: ({ site }) => site.writeFile(site.masters[0], `${layout.staticPods}/kube-scheduler.yaml`),
       prepare: () => ['repair'],
     },
+    onEtcdHosts({
+      name: 'repair-member',
+      before: async ({ site }) => {
+        const [, host] = site.members;
+        await site.powerOff(host);
+        await site.writeFile(host, '/var/lib/etcd/member/snap/db', 'garbage');
+        await site.powerOn(host);
+        await site.settle();
+      },
+      prepare: () => ['repair'],
+      onlyAfter: [],
+    }),
   ],
   reset: [{ name: 'reset', prepare: resetAll }],
   restore: [
@@ -176,33 +214,57 @@ export const invocationsByOperation: Readonly<Record<Exclude<RunOperation, 'app'
 
 const invocations: readonly Invocation[] = Object.values(invocationsByOperation).flat();
 
-export const invocationsOn = (topology: Topology): Invocation[] =>
-  invocations.filter(({ adopted }) => (topology === 'adopted' ? adopted !== undefined : adopted !== 'only'));
+const existsOn =
+  (topology: Topology) =>
+  ({ adopted, needsEtcdHosts }: Invocation): boolean =>
+    topology === 'adopted' ? adopted !== undefined : adopted !== 'only' && (!needsEtcdHosts || hasEtcdHosts(topology));
+
+export const invocationsOn = (topology: Topology): Invocation[] => invocations.filter(existsOn(topology));
+
+const restoredOnOne = (name: string, group: Group): Invocation => ({
+  name,
+  before: async (trial) => {
+    for (const host of trial.site[group].slice(1)) await trial.loseHost(host, 'returns');
+    await trial.site.settle();
+  },
+  prepare: restore,
+});
+
+const diedInTransit = (name: string, group: Group): Invocation => ({
+  name,
+  before: (trial) => trial.loseHost(trial.site[group][2] ?? trial.site[group][1], 'dead'),
+  prepare: async (trial) => {
+    const prepared = await relocate(trial);
+    return 'args' in prepared ? prepared.args : assert.fail('the hosts are in another network already');
+  },
+});
 
 /** Accidents that no single operation leads to. Each is the first of a pair, and is not stopped. */
 export const situations: readonly Invocation[] = [
-  {
-    name: 'restored-on-one-master',
+  restoredOnOne('restored-on-one-master', 'masters'),
+  diedInTransit('master-died-in-transit', 'masters'),
+  onEtcdHosts(restoredOnOne('restored-on-one-member', 'members')),
+  onEtcdHosts(diedInTransit('member-died-in-transit', 'members')),
+  onEtcdHosts({
+    name: 'restored-from-survivor',
     before: async (trial) => {
-      for (const master of trial.site.masters.slice(1)) await trial.loseHost(master, 'returns');
+      for (const host of trial.site.members.slice(0, 2)) await trial.loseHost(host, 'dead');
       await trial.site.settle();
     },
-    prepare: restore,
-  },
-  {
-    name: 'master-died-in-transit',
-    before: (trial) => trial.loseHost(trial.site.masters[2], 'dead'),
-    prepare: async (trial) => {
-      const prepared = await relocate(trial);
-      return 'args' in prepared ? prepared.args : assert.fail('the hosts are in another network already');
-    },
-  },
+    prepare: async (trial) => ['restore', '--confirm', (await trial.spec()).name],
+  }),
   {
     name: 'deployed-anew-after-rotation',
     before: async (trial) => after(...['trust', 'switch', 'drop'].map(rotate), await resetAll(trial))(trial),
     prepare: async (trial) => ['apply', '-b', await trial.bundle()],
   },
 ];
+
+/** Only `etcd-moving` has members to move, and it differs from `etcd-hosts` in nothing else. */
+export const firstsOn = (topology: Topology): Invocation[] =>
+  topology === 'etcd-moving'
+    ? [moveEtcd]
+    : [...situations, ...invocations].filter(existsOn(topology)).filter((one) => one !== moveEtcd && !one.needsUnfinished);
 
 export const findInvocation = (name: string): Invocation =>
   [...invocations, ...situations].find((one) => one.name === name) ?? assert.fail(`no invocation or situation ${name}`);

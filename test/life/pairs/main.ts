@@ -3,9 +3,9 @@ import './virtual-time.ts';
 import { appendFileSync, mkdirSync, writeSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { parseArgs } from 'node:util';
-import { hashOf, nameOf, topologies, type Topology, topologyInRound, clusterKinds } from './cases.ts';
+import { hasEtcdHosts, hashOf, nameOf, topologies, type Topology, topologyInRound, clusterKinds } from './cases.ts';
 import { drawChain } from './chain.ts';
-import { findInvocation, type Invocation, situations, invocationsOn } from './invocations.ts';
+import { findInvocation, type Invocation, firstsOn } from './invocations.ts';
 import { Matrix } from './matrix.ts';
 import { readResults, type Result, summarize } from './results.ts';
 
@@ -13,6 +13,7 @@ const usage = `npm run -s pairs -- [OPTION...] [TOPOLOGY:FIRST:STOP:SECOND:COPY.
 
 Runs pairs of operations on the simulator: all, or those that match a pattern. In a pattern, * is any text, a comma separates
 alternatives, and an empty or omitted part matches everything: stacked:relocate:kill@*::copy
+The topologies etcd-hosts and etcd-moving run only if a pattern names them.
 
   --trace         print every command and its result; nothing is stored
   --round N       each pair of operations once; stop, workspace and topology differ from round to round
@@ -61,7 +62,9 @@ const half = options.half === undefined ? round : Number(options.half);
 
 /** The first operations that this process runs on a topology. */
 function listFirsts(topology: Topology): Invocation[] {
-  const all = [...(topology === 'adopted' ? [] : situations), ...invocationsOn(topology).filter((one) => !one.needsUnfinished)];
+  const isNamed = patterns.some((one) => one.split(':')[0]?.includes('etcd'));
+  const all = hasEtcdHosts(topology) && !isNamed ? [] : firstsOn(topology);
+  const takesTurns = topologies.some((one) => one === topology);
   const shuffled = all.toSorted((a, b) => hashOf(`${round} ${a.name}`) - hashOf(`${round} ${b.name}`));
   const share = shuffled.slice(0, Number(options.share ?? Infinity));
   return all.filter(
@@ -69,7 +72,7 @@ function listFirsts(topology: Topology): Invocation[] {
       at % shards === shard - 1 &&
       share.includes(first) &&
       isWanted(`${topology}:${first.name}`) &&
-      (half === undefined || topology === 'adopted' || topologyInRound(first.name, half) === topology),
+      (half === undefined || !takesTurns || topologyInRound(first.name, half) === topology),
   );
 }
 
@@ -87,6 +90,8 @@ function takeMs(): number {
 }
 
 const selected = new Set<string>();
+/** The first operations that fail undisturbed, and so have no cases. */
+const failedAlone: string[] = [];
 
 async function runCases(matrix: Matrix): Promise<void> {
   const { topology } = matrix;
@@ -94,7 +99,13 @@ async function runCases(matrix: Matrix): Promise<void> {
     const prefix = `${topology}:${first.name}`;
     if (options.again === 'failed' && ![...stored.keys()].some((name) => name.startsWith(`${prefix}:`) && isDue(name))) continue;
     const results: Result[] = [];
-    const { stops, reach } = await matrix.survey(first, options['every-step'] || patterns.some((one) => one.includes('/')));
+    const stopsAtEveryStep = options['every-step'] || patterns.some((one) => one.includes('/'));
+    const survey = await matrix.survey(first, stopsAtEveryStep).catch((error: unknown) => print(`${prefix}: ${String(error)}`));
+    if (!survey) {
+      failedAlone.push(prefix);
+      continue;
+    }
+    const { stops, reach } = survey;
     for (const stop of stops) {
       const group = `${prefix}:${stop.name}`;
       const cases = matrix
@@ -137,4 +148,5 @@ const results = [...stored.values()].filter(({ name }) =>
   options.summary || options.again === 'failed' ? isWanted(name) : selected.has(name),
 );
 print(summarize(results).join('\n'));
-process.exit(results.length === 0 || results.some(({ failure }) => failure) ? 1 : 0);
+if (failedAlone.length > 0) print(`Failed undisturbed: ${failedAlone.join(', ')}`);
+process.exit(results.length === 0 || failedAlone.length > 0 || results.some(({ failure }) => failure) ? 1 : 0);

@@ -9,12 +9,13 @@ import { saveRecord } from '../../../electron/engine/workspace/record.ts';
 import { yaml } from '../../../shared/model/text/yaml.ts';
 import type { RunEvent } from '../../../shared/operations/run/event.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
+import type { NodeSpec } from '../../../shared/spec/cluster-spec.ts';
 import { type Barque, type BarqueOptions, describeExit } from '../../lab/scenarios/barque.ts';
 import { commandLine } from '../command-line.ts';
 import { NewClusters } from '../new-cluster.ts';
 import { simulatedHosts } from '../simulated-site.ts';
 import type { PairSite } from '../site.ts';
-import type { Topology } from './cases.ts';
+import { hasEtcdHosts, type Topology } from './cases.ts';
 import { connection } from './memory-connection.ts';
 import { checkpointTime, noteProgress, runInVirtualTime } from './virtual-time.ts';
 import { createWorkspace } from '../../../electron/engine/workspace/workspace.ts';
@@ -88,11 +89,18 @@ function startKillable(
 
 /** Deploys or adopts a cluster on simulated hosts. Call everything on it through `runInVirtualTime`. */
 export async function deploySimulatedSite(topology: Topology, say: PairSite['say']): Promise<SimulatedPairSite> {
-  const practice = await startPractice(3, 2, 1000, 'memory');
-  const newClusters = await NewClusters.start(3, 2);
+  const threeMasters = ['master-1', 'master-2', 'master-3'] as const;
+  const masters = topology === 'etcd-hosts' ? (['master-1', 'master-2'] as const) : threeMasters;
+  const etcdHosts = hasEtcdHosts(topology) ? (['worker-3', 'worker-4', 'worker-5'] as const) : undefined;
+  const size = [masters.length, 2 + (etcdHosts?.length ?? 0)] as const;
+  const practice = await startPractice(...size, 1000, 'memory');
+  const newClusters = await NewClusters.start(...size);
   // these hosts are never loaded again, so the timer that saves them can go
   checkpointTime()();
-  const { folder, hosts, spec } = practice;
+  const { folder, hosts } = practice;
+  const isEtcdHost = ({ name }: NodeSpec) => etcdHosts?.some((host) => host === name) === true;
+  const nodes = practice.spec.nodes.map((node): NodeSpec => (isEtcdHost(node) ? { ...node, roles: ['etcd'] } : node));
+  const spec = { ...practice.spec, nodes };
   const [next, secrets, workspaces] = [join(folder, 'next'), join(folder, 'secrets'), join(folder, 'workspaces')];
   const [workspace, spare] = [join(workspaces, 'first'), 'worker-2'];
   await makePracticeBundle(next, '1.35.12');
@@ -100,17 +108,24 @@ export async function deploySimulatedSite(topology: Topology, say: PairSite['say
   mkdirSync(workspaces);
   const first = hosts.all.slice(0, 1).map(({ name, address, port }) => ({ name, address, port, addresses: [], roles: [] }));
   const enter = (dir: string) => saveRecord(dir, { access: spec.access, hosts: first });
+  const specWithout = (isLeftOut: (node: NodeSpec) => boolean): string =>
+    yaml({
+      ...spec,
+      etcd: { ...spec.etcd, topology: topology === 'stacked' ? topology : 'external' },
+      nodes: nodes.filter((node) => node.name !== spare && !isLeftOut(node)),
+    });
   if (topology === 'adopted') {
     // old enough for a renewal and a CA extension to have work
     await hosts.installForeignCluster(300, 1000);
     await enter((await createWorkspace(workspace, spec.name, { adopted: true })).dir);
   } else {
-    await practice.workspace.saveSpec(yaml({ ...spec, etcd: { ...spec.etcd, topology }, nodes: spec.nodes.slice(0, -1) }));
+    await practice.workspace.saveSpec(specWithout((node) => topology === 'etcd-moving' && isEtcdHost(node)));
     renameSync(practice.workspace.dir, workspace);
   }
   const site: SimulatedPairSite = {
     ...simulatedHosts(practice),
-    masters: ['master-1', 'master-2', 'master-3'],
+    masters,
+    members: etcdHosts ?? threeMasters,
     worker: 'worker-1',
     spare,
     workspace,
@@ -139,9 +154,18 @@ export async function deploySimulatedSite(topology: Topology, say: PairSite['say
       return () => parts.forEach((rewind) => rewind());
     },
   };
-  const deployed = await runInVirtualTime(
-    site.barque(workspace, site.adopted ? ['adopt', '--no-passphrase'] : ['apply', '-b', hosts.bundle]).ended,
-  );
-  assert.equal(deployed.status, 0, describeExit(deployed));
+  const expectSuccess = async (...args: readonly string[]): Promise<void> => {
+    const ended = await runInVirtualTime(site.barque(workspace, args).ended);
+    assert.equal(ended.status, 0, describeExit(ended));
+  };
+  await expectSuccess(...(site.adopted ? ['adopt', '--no-passphrase'] : ['apply', '-b', hosts.bundle]));
+  if (topology === 'etcd-moving') {
+    const path = join(folder, 'with-etcd-hosts.yaml');
+    writeFileSync(
+      path,
+      specWithout(() => false),
+    );
+    await expectSuccess('apply', '-b', hosts.bundle, '-f', path);
+  }
   return site;
 }

@@ -67,6 +67,11 @@ const losses = {
   newKeys: /^Lost: The new keys/m,
 };
 
+/** The phases in which a master without a member may lose power. In the others it mostly runs kubectl, and a member is lost. */
+const masterPhases = ['etcd', 'endpoint', 'control-plane', 'certificates', 'maintenance'];
+
+export const listControlPlane = ({ masters, members }: PairSite): string[] => [...new Set([...masters, ...members])];
+
 const parseSpec = memoized(parseSpecOrThrow);
 
 export const hasStarted = ({ events }: BarqueResult): boolean => events.some(({ type }) => type === 'run-started');
@@ -185,8 +190,9 @@ export class Trial {
       if (stopping || !step || step.title !== stop.at?.title || step.nth !== stop.at.nth || !marksMoment(event)) return;
       site.say(`  stopped at ${step.id}`);
       if (stop.by === 'kill') barque.kill();
-      const master = site.masters.find((host) => host === step.host) ?? site.masters[0];
-      stopping = stop.by === 'lose' ? this.loseHost(master, 'returns') : Promise.resolve();
+      const candidates = masterPhases.includes(step.phase) ? listControlPlane(site) : site.members;
+      const victim = candidates.find((host) => host === step.host) ?? site.members[0];
+      stopping = stop.by === 'lose' ? this.loseHost(victim, 'returns') : Promise.resolve();
     };
     const barque = site.barque(this.workspace, args, { onEvent, withoutJson: args[0] === 'workspace' });
     const ended = await barque.ended;

@@ -92,7 +92,7 @@ const listSiteFiles = async (trial: Trial): Promise<string[]> =>
     (path) => !/^\/var\/(lib\/(cni\/\w+|kubelet\/plugins|etcd)|log\/pods)\//.test(path),
   );
 
-const hostsWithSiteFiles = ({ site }: Trial): string[] => [site.masters[1], site.worker];
+const hostsWithSiteFiles = ({ site }: Trial): string[] => [...new Set([site.masters[1], site.members[1], site.worker])];
 
 export async function writeSiteFiles(trial: Trial): Promise<void> {
   for (const host of hostsWithSiteFiles(trial))

@@ -82,6 +82,7 @@ function labPairSite(stage: Stage, operator: Operator, next: string): PairSite {
     ...labHosts(stage),
     reinstall: (host) => reinstall(stage, host, { mayBeClean: true }),
     masters: ['m1', 'm2', 'm3'],
+    members: ['m1', 'm2', 'm3'],
     worker: 'w1',
     spare: 'w2',
     workspace: operator.workspace,
