@@ -80,7 +80,7 @@ export const moveNodes: Planner<MoveNodesRequest, RollingPlan> = {
       .sort((a, b) => Number(isControlPlane(b)) - Number(isControlPlane(a)));
     const movesMaster = nodes.some(isControlPlane);
     const network = checkNewNetwork(site, { isRunning: true });
-    const obstacles = [...checkIdentities(site), ...network.refused, ...(movesMaster ? checkOtherMasters(cluster, request) : [])];
+    const obstacles = [...checkIdentities(site), ...network.refused, ...checkPeers(cluster, request)];
     if (obstacles.length > 0) return refusedPlan(site, obstacles);
 
     const moving = nodes.map((node) => inspectNode(cluster, request, node, answerTo(markerQuery(node)).output));
@@ -155,10 +155,15 @@ export const moveNodes: Planner<MoveNodesRequest, RollingPlan> = {
   },
 };
 
-/** The other masters keep the quorum and the endpoint, and each must learn the new address. */
-function checkOtherMasters({ record, observed }: ObservedCluster, request: MoveNodesRequest): Problem[] {
+/**
+ * The other hosts of a moving node's roles keep the quorum or the endpoint, and each must learn the new address. One with only
+ * the other role may be lost: its removal needs the moving node back.
+ */
+function checkPeers({ record, observed }: ObservedCluster, request: MoveNodesRequest): Problem[] {
+  const moving = record.nodes.filter((node) => isMoving(request, node));
   return record.nodes
-    .filter((node) => isControlPlane(node) && !isMoving(request, node) && !isControlPlaneServing(observed, node))
+    .filter((node) => moving.some(({ master, etcd }) => (master && node.master) || (etcd && node.etcd)))
+    .filter((node) => !isMoving(request, node) && !isControlPlaneServing(observed, node))
     .map(({ name: host }) => problem('move.node-unavailable', { needs: 'masters' }, { host }));
 }
 
