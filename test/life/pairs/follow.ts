@@ -192,20 +192,23 @@ async function listOwnOptions(trial: Trial): Promise<Option[]> {
   const { name, nodes } = await trial.spec();
   const begun = memory.begun.filter(({ copy }) => copy === memory.copy);
   const removed = listRemoved(site, nodes);
+  // a spec with an even number of etcd hosts is refused, so they return together
+  const joins = removed.some((host) => !site.masters.includes(host)) ? [removed] : removed.map((host) => [host]);
   const reinstallLostHosts = async () => {
     for (const host of Object.keys(memory.off)) await trial.reinstall(host);
   };
-  const addAgain = async (host: string): Promise<Option> => ({
-    args: await trial.addNode(host),
-    purpose: ` with ${host}`,
+  const addAgain = async (hosts: readonly string[]): Promise<Option> => ({
+    args: await trial.addNode(...hosts),
+    purpose: ` with ${hosts.join()}`,
     prepare: async () => {
-      if (host in memory.off || (await site.readFile(host, layout.clusterMarker)) !== undefined) await trial.reinstall(host);
+      for (const host of hosts)
+        if (host in memory.off || (await site.readFile(host, layout.clusterMarker)) !== undefined) await trial.reinstall(host);
     },
   });
   return [
     ...(begun.length > 0 ? [{ args: ['resume', '--confirm', name] }, ...begun.toReversed()] : []),
     ...(memory.deletedBy === undefined ? [] : [{ args: ['apply', '-b', await trial.bundle()], prepare: reinstallLostHosts }]),
-    ...(await Promise.all(removed.map(addAgain))),
+    ...(await Promise.all(joins.map(addAgain))),
   ];
 }
 

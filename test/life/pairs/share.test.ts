@@ -69,6 +69,10 @@ test(
       'adopted:restore:lose@control-plane:undo-restore:same',
       'adopted:restore:kill@etcd:renew:copy',
       'adopted:renew:kill@certificates:release:same',
+      'etcd-hosts:move-member:kill@etcd:replace-master:copy',
+      'etcd-hosts:move-member:kill@etcd:restore:same',
+      'etcd-moving:move-etcd:lose@etcd:relocate:same',
+      'etcd-moving:move-etcd:kill@leave:upgrade:copy',
     ];
     expect(await expectToPass(cases, signal)).toBe(cases.length);
   },

@@ -130,9 +130,9 @@ export class Trial {
     return ['apply', '-b', await this.bundle(), '-f', await this.writeInput('spec.yaml', yaml(change(await this.spec())))];
   }
 
-  async addNode(host: string): Promise<Args> {
-    const row = await this.site.describeHost(host);
-    return this.apply((spec) => ({ ...spec, nodes: [...spec.nodes.filter(({ name }) => name !== host), row] }));
+  async addNode(...hosts: readonly string[]): Promise<Args> {
+    const rows = await Promise.all(hosts.map(this.site.describeHost));
+    return this.apply((spec) => ({ ...spec, nodes: [...spec.nodes.filter(({ name }) => !hosts.includes(name)), ...rows] }));
   }
 
   /** Puts a new host in the place of one. @returns the command that replaces its node */
