@@ -149,6 +149,15 @@ describe('the members of a running cluster', { timeout: 120_000 }, () => {
     expect(await codesOf(practice.deploy({ spec: back }))).toContain('spec.cannot-change');
   });
 
+  it('leave a scheduled snapshot on a master, which can still be fetched', async () => {
+    const { spec, request } = await addEtcdHosts();
+    const name = '20270101-000001';
+    await practice.run('master-2', layout.etcdctl, 'snapshot', 'save', `${layout.backups}/${name}.db`);
+    expect(await practice.operate({ ...request, accepted: [] }, { spec })).toMatchObject(success);
+    expect(await practice.operate({ operation: 'back-up', name, fetch: true, snapshot: name }, { spec })).toMatchObject(success);
+    expect((await practice.readStatus(spec)).backups.map((one) => one.name)).toContain(name);
+  });
+
   it('are all moved after an interruption between two masters', async () => {
     const { spec, request } = await addEtcdHosts();
     const abort = new AbortController();

@@ -17,7 +17,7 @@ export const moveEtcdOperation = clusterOperation(moveEtcdRequest, {
       zh: '各 master 上成员的数据会保留，需要时请自行删除。',
     }),
     interrupted: lacksRedundancy(plan)
-      ? { en: 'The API is unavailable for some seconds.', zh: 'API 会中断数秒。' }
+      ? { en: 'The API is unavailable until the load balancer runs.', zh: '负载均衡启动之前 API 不可用。' }
       : { en: 'One API server pauses at a time, so the API stays available.', zh: 'API server 逐个暂停，API 保持可用。' },
     seconds: plan.typicalSeconds,
     rollback: {

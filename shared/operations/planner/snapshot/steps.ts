@@ -113,9 +113,9 @@ export const saveCommand = (layout: HostLayout, pki: EtcdClientPki, name: string
 export const linkCommand = (snapshot: ScheduledBackup): CommandResource =>
   snapshotCommand(snapshot.name, ['ln', scheduledBackupPath(snapshot)], 60);
 
-/** The test restore of a snapshot. Clusters created by an earlier Barque version have no etcdutl. */
+/** The test restore of a snapshot. Clusters of an earlier Barque version have no etcdutl, and a master that gave up its member no etcd. */
 export const testOn = (cluster: ObservedCluster, node: SiteNode, name: string, size: number): Resource[] =>
-  node.facts.present.includes(node.layout.etcdutl)
+  node.etcd && node.facts.present.includes(node.layout.etcdutl)
     ? testRestore(cluster.spec, node, snapshotPath(name), kubeSystemUid(cluster), size)
     : [];
 
