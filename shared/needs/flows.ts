@@ -1,6 +1,6 @@
 import { resolveEndpoint, resolveNetwork } from '../components/chosen.ts';
 import type { Clients } from '../components/component.ts';
-import type { ClusterSpec, Role } from '../spec/cluster-spec.ts';
+import type { ClusterSpec } from '../spec/cluster-spec.ts';
 import { listeningPorts } from '../spec/ports.ts';
 import { type ControlPlaneRoles, plainWorker } from '../spec/roles.ts';
 

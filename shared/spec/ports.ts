@@ -1,6 +1,6 @@
 import { resolveApplication, resolveEndpoint, resolveNetwork, resolveRegistry } from '../components/chosen.ts';
 import type { Clients, Port } from '../components/component.ts';
-import type { ClusterSpec, Role } from './cluster-spec.ts';
+import type { ClusterSpec } from './cluster-spec.ts';
 import { type ControlPlaneRoles, hasMasterWithoutMember } from './roles.ts';
 import { etcdHealthPort } from '../components/etcd-balancer/balancer.ts';
 

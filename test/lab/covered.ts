@@ -11,7 +11,7 @@ const deployment = [
 ];
 const clusterState = [...shared('cluster', 'operations/planner/scope.ts'), ...engine('cluster', 'operations/deployment.ts')];
 const commands = engine('resources/command.ts', 'node/helper/commands.sh', 'node/lease.ts', 'operations/execute-plan.ts');
-const endpoint = shared('components/endpoint');
+const endpoint = shared('components/endpoint', 'components/load-balancer');
 const firewall = shared('components/firewall', 'operations/planner/firewall.ts', 'needs/flows.ts');
 // with binary.ts, which decides where programs are stored on a host
 const cleaning = [

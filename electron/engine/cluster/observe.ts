@@ -16,7 +16,6 @@ import { apiPort, resolveNode } from '../../../shared/spec/resolve.ts';
 import { concurrently } from '../util/concurrently.ts';
 import type { Fleet } from '../hosts/fleet.ts';
 import { queryCommand } from '../node/command-verbs.ts';
-import type { Results } from '../node/request.ts';
 import { probeWith } from '../node/facts.ts';
 import type { Node } from '../node/node.ts';
 import { read, run } from '../node/verbs.ts';

@@ -25,7 +25,7 @@ const onEtcdHosts = (spec: ClusterSpec, hosts = etcdHosts) =>
 const codesOf = (work: Promise<unknown>) =>
   work.then(
     () => [],
-    (error: unknown) => (error instanceof ProblemError ? error.problems.map(({ code }) => code) : Promise.reject(error)),
+    (error: unknown) => (error instanceof ProblemError ? error.problems.map(({ code }) => code) : [String(error)]),
   );
 
 async function expectHealthy(spec: ClusterSpec, members: readonly string[], advice: readonly string[] = []) {
@@ -58,9 +58,11 @@ describe('two masters and three etcd hosts', { timeout: 120_000 }, () => {
     expect((await practice.deploy({ spec })).changes).toBe(0);
     expect(practice.onHost('master-1').readFile(unitPath(layout.etcdUnit))).toBeUndefined();
     expect(practice.onHost('worker-1').readFile(layout.adminConf)).toBeUndefined();
-    const node = JSON.parse((await kubectl(practice, 'master-1', 'get', 'node', 'worker-1', '-o', 'json')).output);
-    expect(node.spec.taints).toMatchObject([{ key: 'node-role.kubernetes.io/etcd', effect: 'NoSchedule' }]);
-    expect(node.metadata.labels).toHaveProperty(['node-role.kubernetes.io/etcd']);
+    const role = 'node-role.kubernetes.io/etcd';
+    expect(JSON.parse((await kubectl(practice, 'master-1', 'get', 'node', 'worker-1', '-o', 'json')).output)).toMatchObject({
+      metadata: { labels: { [role]: '' } },
+      spec: { taints: [{ key: role, effect: 'NoSchedule' }] },
+    });
 
     for (const request of [
       { operation: 'back-up', name: requestedAt },

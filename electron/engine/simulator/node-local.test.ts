@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, expect, it } from 'vitest';
-import { haproxyFiles } from '../../../shared/components/endpoint/haproxy.ts';
+import { haproxyFiles } from '../../../shared/components/load-balancer/haproxy.ts';
 import { balancer } from '../../../shared/components/endpoint/node-local/balancer.ts';
 import { layout } from '../../../shared/model/layout.ts';
 import { clusterSpec, type ClusterSpec } from '../../../shared/spec/cluster-spec.ts';

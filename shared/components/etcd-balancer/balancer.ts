@@ -1,11 +1,17 @@
 import { layout } from '../../model/layout.ts';
-import type { Balancer, Configuration } from '../endpoint/balancer-pod.ts';
-import { haproxyConfiguration, haproxyFiles, haproxyPod, haproxyReadinessScript, haproxyServers } from '../endpoint/haproxy.ts';
+import type { Balancer, Configuration } from '../load-balancer/pod.ts';
+import {
+  haproxyConfiguration,
+  haproxyFiles,
+  haproxyPod,
+  haproxyReadinessScript,
+  haproxyServers,
+} from '../load-balancer/haproxy.ts';
 
 // A master without a member has HAProxy where the member would listen, so its API server and etcdctl need no other settings.
 // See docs/decisions/api-server-and-its-etcd.md.
 
-export { repository as etcdBalancerImage } from '../endpoint/keepalived/repository.ts';
+export { repository as etcdBalancerImage } from '../load-balancer/repository.ts';
 
 export const etcdBalancer: Balancer = {
   name: 'etcd-balancer',

@@ -1,6 +1,5 @@
 import { resolveNetwork } from '../../components/chosen.ts';
 import { type ClusterRecord, identityOf } from '../../cluster/record.ts';
-import { isServing } from '../../cluster/state.ts';
 import type { StepId } from '../../plan/plan.ts';
 import { stepIds } from '../planner/components.ts';
 import { checkDrain, drainQueries, sequentialDrains, notReadyNodeProblems } from '../planner/drain.ts';

@@ -3,7 +3,7 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import { z } from 'zod';
-import { repository } from '../../../../shared/components/endpoint/keepalived/repository.ts';
+import { repository } from '../../../../shared/components/load-balancer/repository.ts';
 import { type ImagePackage, keepalivedImage, packageUrls } from '../../../../shared/catalog/keepalived-image.ts';
 import type { ImagePart } from '../../../../shared/model/bundle.ts';
 import { type Arch, digest } from '../../../../shared/model/scalars.ts';

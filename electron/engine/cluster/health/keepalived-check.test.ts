@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { haproxyFiles } from '../../../../shared/components/endpoint/haproxy.ts';
+import { haproxyFiles } from '../../../../shared/components/load-balancer/haproxy.ts';
 import { balancer } from '../../../../shared/components/endpoint/keepalived/haproxy.ts';
 import { type HealthPage, keepalivedCheck } from '../../../../shared/components/endpoint/keepalived/health-check.ts';
 import { sampleCluster } from '../../../../shared/templates/sample.fixture.ts';

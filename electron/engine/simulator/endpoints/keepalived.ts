@@ -1,9 +1,9 @@
 import { keepalivedImage } from '../../../../shared/catalog/keepalived-image.ts';
-import { haproxyFiles } from '../../../../shared/components/endpoint/haproxy.ts';
+import { haproxyFiles } from '../../../../shared/components/load-balancer/haproxy.ts';
 import { balancer } from '../../../../shared/components/endpoint/keepalived/haproxy.ts';
 import { keepalivedContainer, keepalivedPaths } from '../../../../shared/components/endpoint/keepalived/keepalived.ts';
 import { nginx, nginxFiles } from '../../../../shared/components/endpoint/keepalived/nginx.ts';
-import { repository } from '../../../../shared/components/endpoint/keepalived/repository.ts';
+import { repository } from '../../../../shared/components/load-balancer/repository.ts';
 import type { PracticeCluster } from '../cluster/cluster.ts';
 import { isApiServerUp } from '../kubernetes/api-server.ts';
 import { findContainerOlderThan, findContainer } from '../machine/containers.ts';

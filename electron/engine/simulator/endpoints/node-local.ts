@@ -1,4 +1,4 @@
-import { haproxyFiles } from '../../../../shared/components/endpoint/haproxy.ts';
+import { haproxyFiles } from '../../../../shared/components/load-balancer/haproxy.ts';
 import { balancer } from '../../../../shared/components/endpoint/node-local/balancer.ts';
 import { findContainer } from '../machine/containers.ts';
 import type { SimulatedEndpoint } from './endpoint.ts';

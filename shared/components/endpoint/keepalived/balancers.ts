@@ -1,7 +1,7 @@
 import type { Resource } from '../../../plan/resources/resource.ts';
 import type { Peer } from '../../component.ts';
-import { balancerPod, type BalancerPod } from '../balancer-pod.ts';
-import { haproxyFiles, haproxyPod } from '../haproxy.ts';
+import { balancerPod, type BalancerPod } from '../../load-balancer/pod.ts';
+import { haproxyFiles, haproxyPod } from '../../load-balancer/haproxy.ts';
 import { balancer as haproxy, balancerConfiguration } from './haproxy.ts';
 import type { HealthPage } from './health-check.ts';
 import type { Settings } from './keepalived.ts';

@@ -20,7 +20,7 @@ import {
   keepalivedRevision,
   type Settings as KeepalivedSettings,
 } from './keepalived.ts';
-import { repository } from './repository.ts';
+import { repository } from '../../load-balancer/repository.ts';
 
 const schema = z.strictObject({
   kind: z.literal('keepalived'),

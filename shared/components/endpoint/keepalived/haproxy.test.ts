@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { sampleCluster } from '../../../templates/sample.fixture.ts';
-import { haproxyFiles, haproxyPod } from '../haproxy.ts';
+import { haproxyFiles, haproxyPod } from '../../load-balancer/haproxy.ts';
 import { balancer, balancerConfiguration } from './haproxy.ts';
 import { keepalivedCheck } from './health-check.ts';
 

@@ -1,6 +1,6 @@
 import type { Peer } from '../../component.ts';
-import { caPathInPod, type Balancer, type Configuration } from '../balancer-pod.ts';
-import { haproxyConfiguration, haproxyServers } from '../haproxy.ts';
+import { caPathInPod, type Balancer, type Configuration } from '../../load-balancer/pod.ts';
+import { haproxyConfiguration, haproxyServers } from '../../load-balancer/haproxy.ts';
 import { keepalivedDirectory, keepalivedRun, type Settings } from './keepalived.ts';
 
 /** HAProxy beside Keepalived: a pod of its own, so that Keepalived is not restarted when HAProxy is added or removed. */

@@ -1,7 +1,7 @@
 import { layout } from '../../../model/layout.ts';
 import { hashRevision } from '../../../model/text/revision.ts';
 import type { Peer } from '../../component.ts';
-import { caPathInPod, type Balancer, type Configuration } from '../balancer-pod.ts';
+import { caPathInPod, type Balancer, type Configuration } from '../../load-balancer/pod.ts';
 import { keepalivedDirectory as directory, keepalivedRun as run, type Settings } from './keepalived.ts';
 
 // Sources: https://nginx.org/en/docs/stream/ngx_stream_upstream_module.html, .../ngx_stream_proxy_module.html, https://nginx.org/en/docs/control.html

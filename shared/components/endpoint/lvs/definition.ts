@@ -3,7 +3,7 @@ import { address } from '../../../model/scalars.ts';
 import { setting } from '../../../model/setting.ts';
 import { notVerified, type StepKind } from '../../../plan/step-kind.ts';
 import { endpoint, portSetting, routerIdField, routerIdSetting } from '../endpoint.ts';
-import { repository } from '../keepalived/repository.ts';
+import { repository } from '../../load-balancer/repository.ts';
 import { directors } from './hosts.ts';
 
 /** The kinds of steps for LVS directors (dedicated load balancer hosts). */

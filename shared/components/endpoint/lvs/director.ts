@@ -1,4 +1,4 @@
-import type { Configuration } from '../balancer-pod.ts';
+import type { Configuration } from '../../load-balancer/pod.ts';
 import { hashRevision } from '../../../model/text/revision.ts';
 import type { ComponentNode } from '../../component.ts';
 import type { VirtualService } from '../endpoint.ts';

@@ -1,7 +1,7 @@
 import { layout } from '../../../model/layout.ts';
 import type { Peer } from '../../component.ts';
-import type { Balancer, Configuration } from '../balancer-pod.ts';
-import { haproxyConfiguration, haproxyReadinessScript, haproxyServers } from '../haproxy.ts';
+import type { Balancer, Configuration } from '../../load-balancer/pod.ts';
+import { haproxyConfiguration, haproxyReadinessScript, haproxyServers } from '../../load-balancer/haproxy.ts';
 
 /** HAProxy on a worker. */
 export const balancer: Balancer = {

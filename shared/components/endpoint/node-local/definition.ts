@@ -10,8 +10,8 @@ import { stepId } from '../../../plan/step-draft.ts';
 import type { StepKind } from '../../../plan/step-kind.ts';
 import type { Peer } from '../../component.ts';
 import { endpoint, portSetting } from '../endpoint.ts';
-import { haproxyFiles, haproxyPod } from '../haproxy.ts';
-import { repository } from '../keepalived/repository.ts';
+import { haproxyFiles, haproxyPod } from '../../load-balancer/haproxy.ts';
+import { repository } from '../../load-balancer/repository.ts';
 import { balancer, balancerConfiguration, readinessScript } from './balancer.ts';
 
 const { config, revision: revisionFile, pod: podFile } = haproxyFiles(balancer);

@@ -3,7 +3,7 @@ import { listeningPorts } from '../../../spec/ports.ts';
 import { externalApiUrl } from '../../../spec/resolve.ts';
 import { hostLines } from '../../../templates/hosts.ts';
 import { sampleCluster } from '../../../templates/sample.fixture.ts';
-import { haproxyPod } from '../haproxy.ts';
+import { haproxyPod } from '../../load-balancer/haproxy.ts';
 import { balancer, balancerConfiguration, readinessScript } from './balancer.ts';
 import { plainWorker } from '../../../spec/roles.ts';
 

@@ -8,7 +8,7 @@ import {
 } from '../../../cluster/endpoint-hosts.ts';
 import type { EndpointHost, Site } from '../../../cluster/site.ts';
 import type { VirtualService } from '../../../components/endpoint/endpoint.ts';
-import { repository } from '../../../components/endpoint/keepalived/repository.ts';
+import { repository } from '../../../components/load-balancer/repository.ts';
 import { directorSteps } from '../../../components/endpoint/lvs/definition.ts';
 import {
   directorConfiguration,

@@ -1,6 +1,6 @@
 import { layout } from '../../model/layout.ts';
 import { hashRevision } from '../../model/text/revision.ts';
-import { type Balancer, balancerPod, type BalancerPod, type Configuration } from './balancer-pod.ts';
+import { type Balancer, balancerPod, type BalancerPod, type Configuration } from './pod.ts';
 
 // Sources: https://docs.haproxy.org/2.6/configuration.html, https://docs.haproxy.org/2.6/management.html
 
