@@ -37,7 +37,7 @@ async function expectIntact(operator: Practice): Promise<void> {
 /** A repair installs the workspace's certificates, so they must be those in use. */
 async function expectMembersCertificates({ workspace }: Practice): Promise<void> {
   const stored = await loadCertificates(workspace);
-  expect(etcdHosts.map((host) => stored?.[pkiNames.etcdServer(host).certificate])).toEqual(
+  expect(etcdHosts.map((host) => stored[pkiNames.etcdServer(host).certificate])).toEqual(
     etcdHosts.map((host) => practice.onHost(host).readFile(`${layout.etcdPki}/server.crt`) ?? 'missing'),
   );
 }

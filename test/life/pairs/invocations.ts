@@ -232,7 +232,7 @@ const restoredOnOne = (name: string, group: Group): Invocation => ({
 
 const diedInTransit = (name: string, group: Group): Invocation => ({
   name,
-  before: (trial) => trial.loseHost(trial.site[group][2] ?? trial.site[group][1], 'dead'),
+  before: (trial) => trial.loseHost(trial.site[group].at(-1) ?? assert.fail(group), 'dead'),
   prepare: async (trial) => {
     const prepared = await relocate(trial);
     return 'args' in prepared ? prepared.args : assert.fail('the hosts are in another network already');
