@@ -153,7 +153,12 @@ export const covered: Readonly<Record<string, readonly string[]>> = {
     ...shared('cluster/generation.ts', 'operations/restore/guards.ts'),
     ...engine('cluster/replicas.ts', 'operations/recover'),
   ],
-  'etcd-hosts': shared('spec/roles.ts', 'components/etcd-balancer', 'operations/move-etcd', 'operations/planner/etcd*.ts'),
+  'etcd-hosts': shared(
+    'spec/roles.ts',
+    'components/etcd-balancer',
+    'operations/move-etcd',
+    'operations/planner/etcd-balancer.ts',
+  ),
   'etcd-full': [
     ...shared(
       'operations/defrag',

@@ -347,7 +347,7 @@ export const moveProblems = {
     retry: false,
     isNotice: true,
     en: () => ({
-      what: 'This worker is unreachable, so its address is not updated',
+      what: 'This node is unreachable, so its address is not updated',
       found: 'The node stays NotReady.',
       expected: 'The pods on this worker are evicted five minutes after the cluster has started.',
       remedies: [
@@ -355,7 +355,7 @@ export const moveProblems = {
       ],
     }),
     zh: () => ({
-      what: '无法连接此 worker，不会更换其 IP',
+      what: '无法连接此节点，不会更换其 IP',
       found: '该节点将保持 NotReady。',
       expected: '集群启动五分钟后，其上的 Pod 会被驱逐。',
       remedies: [{ cli: `主机恢复后，${moveAgain.zh.cli}`, ui: `主机恢复后，${moveAgain.zh.ui}` }],
