@@ -79,7 +79,7 @@ const init: readonly Mutant[] = [
   {
     name: 'init-guard-forgets-etcd',
     file: 'shared/operations/planner/control-plane.ts',
-    text: "...(spec.etcd.topology === 'external' && { printsNothing: etcdHoldsCluster(spec) }),",
+    text: "...(spec.etcd.topology === 'external' && { printsNothing: etcdHoldsCluster(site) }),",
     replacement: '',
     killers: ['shared/operations/planner/plan.test.ts'],
   },
@@ -145,21 +145,21 @@ const ordering: readonly Mutant[] = [
   {
     name: 'etcd-members-start-without-each-other',
     file: 'shared/operations/planner/etcd.ts',
-    text: 'site.masters.map((master) => stepId(core.etcdProgram, master)),',
+    text: 'etcdNodes(site).map((member) => stepId(core.etcdProgram, member)),',
     replacement: '[stepId(core.etcdProgram, node)],',
     killers: ['shared/operations/planner/plan.test.ts'],
   },
   {
     name: 'quorum-checked-before-members-start',
     file: 'shared/operations/planner/etcd.ts',
-    text: 'needs: site.masters.map((m) => stepId(core.etcd, m)),',
+    text: 'needs: members.map((member) => stepId(core.etcd, member)),',
     replacement: 'needs: [],',
     killers: ['shared/operations/planner/plan.test.ts'],
   },
   {
     name: 'init-without-a-quorum',
     file: 'shared/operations/planner/control-plane.ts',
-    text: "...(spec.etcd.topology === 'external' ? [stepId(core.etcdQuorum, firstMaster)] : []),",
+    text: "...(spec.etcd.topology === 'external' ? [stepId(core.etcdQuorum, firstMember(site))] : []),",
     replacement: '',
     killers: ['shared/operations/planner/plan.test.ts'],
   },

@@ -83,6 +83,7 @@ export const untimed: Readonly<Record<string, readonly string[]>> = {
   'it needs a broken, foreign or changed site; the lab times it': [
     'resume',
     'adopt',
+    'etcd move',
     'node remove',
     'node replace',
     'move',
