@@ -151,6 +151,25 @@ describe('the members of a running cluster', { timeout: 120_000 }, () => {
     expect(await codesOf(practice.deploy({ spec: back }))).toContain('spec.cannot-change');
   });
 
+  it('take a backup from before the etcd hosts joined, and stay on those hosts', async () => {
+    const saved = await savedCluster(3, 4, { spare: etcdHosts });
+    ({ practice } = saved);
+    await createSentinel(practice, 'master-1');
+    expect(await practice.operate({ operation: 'back-up', name: requestedAt }, { spec: saved.spec })).toMatchObject(success);
+    const spec = onEtcdHosts(practice.spec);
+    expect((await practice.deploy({ spec })).result).toMatchObject(success);
+    const move = { operation: 'move-etcd', requestedAt: '20270101-000100', bundle: practice.hosts.bundle } as const;
+    expect(await practice.operate({ ...move, accepted: [] }, { spec })).toMatchObject(success);
+    const restore = { operation: 'restore', backup: requestedAt, cluster: spec.name, requestedAt: '20270101-000200' } as const;
+    expect(await practice.operate(restore, { spec })).toMatchObject(success);
+    await expectHealthy(spec, etcdHosts);
+    const view = await readClusterView(practice, 'master-3');
+    expect(view?.namespaces).toContain('sentinel');
+    expect(view?.nodes.filter(({ taints }) => taints.includes('node-role.kubernetes.io/etcd')).map(({ name }) => name)).toEqual(
+      etcdHosts,
+    );
+  });
+
   it('leave a scheduled snapshot on a master, which can still be fetched', async () => {
     const { spec, request } = await addEtcdHosts();
     const name = '20270101-000001';
