@@ -9,7 +9,7 @@ import {
   type ClusterRecord,
   type Generation,
   isDeployed,
-  listMovingMasters,
+  listMovingControlPlaneNodes,
   maxGenerations,
   type RecordedOperations,
 } from './record.ts';
@@ -178,7 +178,7 @@ export function checkRecordIsCurrent(record: ClusterRecord, replicas: readonly R
 function unrecordedMembers(record: ClusterRecord, { hosts }: Observed): Problem[] {
   const { nodes } = record;
   // while a master's IP address is being changed, the record has the new address before etcd does
-  const readdressedMasters = listMovingMasters(record);
+  const readdressedMasters = listMovingControlPlaneNodes(record);
   const names = hosts
     .flatMap(({ etcd }) => etcd?.members ?? [])
     .filter(({ peerAddresses }) => !nodes.some(({ nodeAddress }) => peerAddresses.includes(nodeAddress)))

@@ -122,7 +122,7 @@ export function withOperations(record: ClusterRecord, operations: RecordedOperat
 }
 
 /** The masters and etcd hosts on which a change of an IP address or of the endpoint is unfinished. */
-export const listMovingMasters = ({ nodes, left: pendingSteps = [] }: ClusterRecord): NodeIdentity[] =>
+export const listMovingControlPlaneNodes = ({ nodes, left: pendingSteps = [] }: ClusterRecord): NodeIdentity[] =>
   nodes.filter((node) => isControlPlane(node) && pendingSteps.includes(stepId(moveNode, node)));
 
 /** Whether a deployment of the cluster has finished. */
@@ -179,4 +179,5 @@ export const listJoiningNodes = (spec: Pick<ClusterSpec, 'nodes'>, record: Pick<
   spec.nodes.map(({ name }) => name).filter((name) => identityOf(record, name)?.joined !== true);
 
 /** Whether the join of a master or an etcd host has begun and not ended. */
-export const hasJoiningMaster = ({ nodes }: ClusterRecord): boolean => nodes.some((node) => isControlPlane(node) && !node.joined);
+export const hasJoiningControlPlaneNode = ({ nodes }: ClusterRecord): boolean =>
+  nodes.some((node) => isControlPlane(node) && !node.joined);

@@ -6,7 +6,7 @@ import {
   checkSafeToChange,
   withUnitedOperations,
 } from '../../../shared/cluster/generation.ts';
-import { type ClusterRecord, isDeployed, listMovingMasters } from '../../../shared/cluster/record.ts';
+import { type ClusterRecord, isDeployed, listMovingControlPlaneNodes } from '../../../shared/cluster/record.ts';
 import type { Observed } from '../../../shared/model/observed.ts';
 import { throwAll } from '../../../shared/problems/problem.ts';
 import { readReplicasOf } from '../cluster/replicas.ts';
@@ -79,7 +79,7 @@ export function withAddressesInUse(
   { certificates }: ClusterPki,
   record: ClusterRecord,
 ): readonly Leaf[] {
-  if (listMovingMasters(record).length === 0) return leaves;
+  if (listMovingControlPlaneNodes(record).length === 0) return leaves;
   return leaves.map((leaf) => {
     const pem = certificates[leaf.names.certificate];
     const stored = pem === undefined ? [] : describeCertificate(pem).sans;

@@ -3,9 +3,9 @@ import type { AnyRecord } from '../../../shared/adopt/stored.ts';
 import { formatBackupName } from '../../../shared/cluster/backups/backup.ts';
 import {
   type ClusterRecord,
-  hasJoiningMaster,
+  hasJoiningControlPlaneNode,
   isDeployed,
-  listMovingMasters,
+  listMovingControlPlaneNodes,
   type UnfinishedRun,
 } from '../../../shared/cluster/record.ts';
 import { pkiNames } from '../../../shared/model/pki-names.ts';
@@ -44,11 +44,11 @@ async function listImpliedRuns({ dir, pki }: Workspace, record: ClusterRecord) {
   const move = implied({ operation: 'move', requestedAt, strategy: 'all-at-once', hosts: [], endpoint });
   return {
     before: [
-      ...(hasJoiningMaster(record) ? [implied({ operation: 'deploy', bundle: '', accepted: [] })] : []),
+      ...(hasJoiningControlPlaneNode(record) ? [implied({ operation: 'deploy', bundle: '', accepted: [] })] : []),
       ...(renewal ? [implied({ operation: 'renew' }, renewal.begun)] : []),
       ...(change || trustsTwoCas ? [implied(caRequest, startedAt, isPaused)] : []),
     ],
     // a move may have begun during any other operation
-    after: listMovingMasters(record).length > 0 ? [move] : [],
+    after: listMovingControlPlaneNodes(record).length > 0 ? [move] : [],
   };
 }

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { hasJoiningMaster, isHalfChanged } from '../../cluster/record.ts';
+import { hasJoiningControlPlaneNode, isHalfChanged } from '../../cluster/record.ts';
 import type { LocalizedText } from '../../model/language.ts';
 import { bundleFields } from '../bundle-fields.ts';
 import { engineOperation } from '../operation.ts';
@@ -31,7 +31,7 @@ export const applyOperation = engineOperation(request, {
   leaves: {
     change: 'settings',
     // etcd may have a member that the record does not count, so no rolling update would find it complete
-    alsoLeaves: (record) => (hasJoiningMaster(record) ? 'members' : undefined),
+    alsoLeaves: (record) => (hasJoiningControlPlaneNode(record) ? 'members' : undefined),
     isOver: (_, record) => !isHalfChanged(record) && record.nodes.every(({ joined }) => joined),
   },
   // it takes back an upgrade or a reset; its own checks refuse hosts that these have changed too far

@@ -1,4 +1,4 @@
-import { listMovingMasters } from '../../cluster/record.ts';
+import { listMovingControlPlaneNodes } from '../../cluster/record.ts';
 import { engineOperation } from '../operation.ts';
 import { moveImpact } from './impact.ts';
 import { moveRequest } from './request.ts';
@@ -12,7 +12,10 @@ export const moveOperation = engineOperation(moveRequest, {
   // earlier requests have the old addresses
   supersedesEarlierRuns: true,
   // until its end, kubelets and controllers are stopped
-  leaves: { ...leavesAddresses, alsoLeaves: (record) => (listMovingMasters(record).length > 0 ? 'relocation' : undefined) },
+  leaves: {
+    ...leavesAddresses,
+    alsoLeaves: (record) => (listMovingControlPlaneNodes(record).length > 0 ? 'relocation' : undefined),
+  },
   // no other operation reaches hosts that have lost their addresses
   runsDuring: anyChange,
   // it replaces a renewal's certificates, and finishes an extension

@@ -1,4 +1,4 @@
-import { type ClusterRecord, listMovingMasters } from '../../cluster/record.ts';
+import { type ClusterRecord, listMovingControlPlaneNodes } from '../../cluster/record.ts';
 import { stepId } from '../../plan/step-draft.ts';
 import { moveNode } from '../../plan/steps/node-lifecycle.ts';
 import { problem } from '../../problems/problem.ts';
@@ -7,7 +7,7 @@ import type { AnyMoveRequest } from './rolling/request.ts';
 
 /** A worker that a move has skipped holds nothing up. One whose own move was interrupted does. */
 const isPending = (request: AnyMoveRequest, record: ClusterRecord): boolean =>
-  listMovingMasters(record).length > 0 ||
+  listMovingControlPlaneNodes(record).length > 0 ||
   (request.operation === 'move-nodes' &&
     request.hosts.some((host) => host.from.nodeAddress !== host.to.nodeAddress && record.left?.includes(stepId(moveNode, host))));
 
@@ -16,5 +16,6 @@ export const leavesAddresses: Leaves<AnyMoveRequest> = {
   change: 'addresses',
   isPausedAfter: isPending,
   isOver: (request, record) => !isPending(request, record),
-  refusal: (_, __, record) => listMovingMasters(record).map(({ name: host }) => problem('health.move-unfinished', {}, { host })),
+  refusal: (_, __, record) =>
+    listMovingControlPlaneNodes(record).map(({ name: host }) => problem('health.move-unfinished', {}, { host })),
 };

@@ -1,7 +1,7 @@
 import { compareVersions, minorOf, extractVersion } from '../../catalog/upgrade-path.ts';
 import { controlPlanePods, controlPlaneQuery, parseControlPlaneVersions } from '../../cluster/control-plane-versions.ts';
 import { areUsableSettings, checkEtcdStorage } from '../../cluster/etcd-storage.ts';
-import { type ClusterRecord, identityOf, listMovingMasters } from '../../cluster/record.ts';
+import { type ClusterRecord, identityOf, listMovingControlPlaneNodes } from '../../cluster/record.ts';
 import type { SiteNode } from '../../cluster/site.ts';
 import { encryptedPrefix } from '../../components/hardening/encryption.ts';
 import { isUnresponsive } from '../../cluster/state.ts';
@@ -78,7 +78,7 @@ const hasOtherAddress = ({ master, nodeAddress }: SiteNode, text: string): boole
     : parseVariable(text, 'ETCD_INITIAL_ADVERTISE_PEER_URLS')?.startsWith(`https://${nodeAddress}:`) === false;
 
 const movingHosts = ({ record, nodes }: ObservedCluster): SiteNode[] =>
-  nodes.filter(({ name }) => listMovingMasters(record).some((node) => node.name === name));
+  nodes.filter(({ name }) => listMovingControlPlaneNodes(record).some((node) => node.name === name));
 
 /** That file of each master and etcd host with an unfinished move. */
 export const movedFilesQueries = (cluster: ObservedCluster): HostQuery[] =>

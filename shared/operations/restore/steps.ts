@@ -1,4 +1,4 @@
-import { listMovingMasters } from '../../cluster/record.ts';
+import { listMovingControlPlaneNodes } from '../../cluster/record.ts';
 import { listAddOnApiClients, resolveEndpoint, resolveNetwork } from '../../components/chosen.ts';
 import type { LabelsResource } from '../../plan/resources/labels.ts';
 import { healthCheckHosts } from '../../plan/resources/health-check.ts';
@@ -61,7 +61,7 @@ export function restoreSteps(
   ];
   const updatesAddresses = data.hasOldAddresses ? [coordinator] : [];
   const addresses = systemAddresses({ ...cluster, first: coordinator }, nodes, requestedAt);
-  const isMoving = listMovingMasters(cluster.record).length > 0;
+  const isMoving = listMovingControlPlaneNodes(cluster.record).length > 0;
 
   const stepsOn = (
     kind: StepKind,
