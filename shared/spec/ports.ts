@@ -2,7 +2,6 @@ import { resolveApplication, resolveEndpoint, resolveNetwork, resolveRegistry } 
 import type { Clients, Port } from '../components/component.ts';
 import type { ClusterSpec } from './cluster-spec.ts';
 import { type ControlPlaneRoles, hasMasterWithoutMember } from './roles.ts';
-import { etcdHealthPort } from '../components/etcd-balancer/balancer.ts';
 
 // `who`: the sources that connect to a port; `why`: its purpose, shown to users
 const apiClients: Clients = {
@@ -18,7 +17,6 @@ const etcdClients: Clients = {
   why: { en: 'etcd: status queries to all members', zh: 'etcd：查询各成员状态' },
 };
 const apiServers: Clients = { ...etcdClients, why: { en: 'etcd: the API servers’ requests', zh: 'etcd：API server 的请求' } };
-const etcdBalancers: Clients = { who: ['masters'], why: { en: 'etcd: health checks', zh: 'etcd：健康检查' } };
 const etcdPeers: Clients = { who: ['etcd'], why: { en: 'etcd: peer replication', zh: 'etcd：成员之间的复制' } };
 
 /** Ports that Barque's components listen on, by role (kubernetes.io "Ports and Protocols", etcd's documentation). */
@@ -46,7 +44,6 @@ export function listeningPorts(
     // a master without a member has its load balancer there
     ...(etcd || master ? [tcp(2379, 'etcd', etcd ? (isBalanced ? apiServers : etcdClients) : undefined)] : []),
     ...(etcd ? [tcp(2380, 'etcd', etcdPeers)] : []),
-    ...(etcd && isBalanced ? [tcp(etcdHealthPort, 'etcd', etcdBalancers)] : []),
   ];
   if (!master) return [...commonPorts, ...workerPorts, ...etcdPorts];
   return [

@@ -1,21 +1,20 @@
 import { resolveHardening } from '../components/chosen.ts';
 import { type Content, document, deferredInitialCluster } from '../model/content.ts';
 import { type EtcdMemberName, etcdPeerUrl } from '../model/etcd-member.ts';
-import { layout } from '../model/layout.ts';
+import { etcdMetricsUrl, layout } from '../model/layout.ts';
 import { initialCluster } from '../cluster/health/etcd-members.ts';
 import type { ClusterSpec } from '../spec/cluster-spec.ts';
 import { etcdFiles } from '../spec/etcd-files.ts';
 import { quotaFlags } from '../spec/etcd-quota.ts';
 import type { NamedNode, Peer } from '../spec/resolve.ts';
 import { pathEnvironment, requiresMounts, unitValue } from '../model/text/unit.ts';
-import { etcdNodes, hasMasterWithoutMember } from '../spec/roles.ts';
-import { etcdHealthPort } from '../components/etcd-balancer/balancer.ts';
+import { etcdNodes } from '../spec/roles.ts';
 
 // Sources: https://etcd.io/docs/v3.6/op-guide/configuration/ and .../op-guide/security/; every flag has an environment variable.
 
 /** The settings that all members share. */
 export interface EtcdCluster {
-  readonly spec: Pick<ClusterSpec, 'etcd' | 'hardening' | 'nodes'>;
+  readonly spec: Pick<ClusterSpec, 'etcd' | 'hardening'>;
   readonly nodes: readonly NamedNode[];
   /** The cluster's uid, so that members of another cluster are refused. */
   readonly cluster: string;
@@ -37,10 +36,6 @@ export const frequentSnapshots = { 'snapshot-count': '100' } as const;
 export function etcdEnvironment(etcd: EtcdCluster, node: NamedNode, version: string, joins = false): Content {
   const { ca, server, peer } = etcdFiles(etcd.spec);
   const client = `https://${node.nodeAddress}:2379`;
-  const healthAddresses = [
-    '127.0.0.1',
-    ...(hasMasterWithoutMember(etcd.spec) && node.roles.includes('etcd') ? [node.nodeAddress] : []),
-  ];
   const settings = {
     ...(etcd.spec.etcd.files === 'classic' ? { PEER_NAME: node.hostname, PRIVATE_IP: node.nodeAddress } : {}),
     ETCD_NAME: node.hostname,
@@ -49,7 +44,7 @@ export function etcdEnvironment(etcd: EtcdCluster, node: NamedNode, version: str
     ETCD_ADVERTISE_CLIENT_URLS: client,
     ETCD_LISTEN_PEER_URLS: etcdPeerUrl(node.nodeAddress),
     ETCD_INITIAL_ADVERTISE_PEER_URLS: etcdPeerUrl(node.nodeAddress),
-    ETCD_LISTEN_METRICS_URLS: healthAddresses.map((address) => `http://${address}:${etcdHealthPort}`).join(),
+    ETCD_LISTEN_METRICS_URLS: etcdMetricsUrl,
     ETCD_INITIAL_CLUSTER: joins ? deferredInitialCluster(memberName(node)) : initialCluster(etcdNodes(etcd).map(memberName)),
     ETCD_INITIAL_CLUSTER_STATE: joins ? 'existing' : 'new',
     ETCD_INITIAL_CLUSTER_TOKEN: etcd.cluster,

@@ -1,9 +1,10 @@
+import type { EtcdFiles } from '../../model/host-layout.ts';
 import { layout } from '../../model/layout.ts';
-import type { Balancer, Configuration } from '../load-balancer/pod.ts';
+import { type Balancer, balancerPod, type Configuration } from '../load-balancer/pod.ts';
 import {
+  haproxyCommand,
   haproxyConfiguration,
   haproxyFiles,
-  haproxyPod,
   haproxyReadinessScript,
   haproxyServers,
 } from '../load-balancer/haproxy.ts';
@@ -21,20 +22,21 @@ export const etcdBalancer: Balancer = {
 
 export const etcdBalancerFiles = haproxyFiles(etcdBalancer);
 
-/** Where a member serves /readyz without TLS. A check with a client certificate would need a reload at every renewal. */
-export const etcdHealthPort = 2381;
+/** The client certificate and key that HAProxy has loaded. It wants them in one file; this one is in the pod's own memory. */
+const loadedPair = '/dev/shm/client.pem';
 
 /**
  * haproxy.cfg: passes connections to the members that are ready.
+ * - A check verifies no certificate, because it sends no secret. Clients verify the member themselves.
  * - Three failed checks take about 4 s, which outlasts a leader election. The member's connections are then closed, because an
  *   API server would notice only after 40 s.
  * - While no member is ready, any that accepts a connection gets it, so that clients see etcd's own errors. These connections
- *   end when a member is ready again.
+ *   end when a member is ready again. The backend `ready` lacks them, so that the pod is not ready meanwhile.
  */
 export function etcdBalancerConfiguration(members: readonly string[]): Configuration {
-  const checked = [`check port ${etcdHealthPort} inter 500ms fastinter 250ms fall 3 rise 1`];
+  const checked = [`check check-ssl verify none crt ${loadedPair} inter 500ms fastinter 250ms fall 3 rise 1`];
   const closing = ['on-marked-down shutdown-sessions', 'on-marked-up shutdown-backup-sessions'];
-  const unchecked = members.map((address) => `    server any-${address} ${address}:2379 backup\n`).join('');
+  const servers = (line: (address: string) => string): string => members.map((one) => `    server ${line(one)}\n`).join('');
   const sections = `frontend etcd
     bind 127.0.0.1:2379
     default_backend members
@@ -44,14 +46,34 @@ backend members
     option allbackups
     option httpchk GET /readyz
     timeout check 1s
-${haproxyServers(members, 2379, [...checked, ...closing])}${unchecked}`;
-  return haproxyConfiguration(etcdBalancer, sections, 'members');
+${haproxyServers(members, 2379, [...checked, ...closing])}${servers((one) => `any-${one} ${one}:2379 backup`)}
+backend ready
+${servers((one) => `${one} ${one}:2379 track members/${one}`)}`;
+  return haproxyConfiguration(etcdBalancer, sections, 'ready');
 }
 
-export const etcdBalancerPod = (image: string): string =>
-  haproxyPod(etcdBalancer, {
+/**
+ * Gives the running HAProxy the master's client certificate once that has changed, whoever has renewed it. A reload would leave
+ * the open connections with a process that no longer checks the members. HAProxy refuses a certificate with another's key, so
+ * a half-written pair waits for the next probe.
+ */
+const followRenewal = (readPair: string): string => `pair=$(${readPair})
+send() { printf '%s\\n\\n' "$1" | curl --silent --max-time 1 --unix-socket ${etcdBalancerFiles.adminSocket} telnet://haproxy; }
+[ "$pair" = "$(cat ${loadedPair})" ] || {
+  send "set ssl cert ${loadedPair} <<
+$pair"
+  case $(send 'commit ssl cert ${loadedPair}') in *Success*) echo "$pair" >${loadedPair} ;; esac
+} >/dev/null`;
+
+export function etcdBalancerPod(image: string, { directory, client }: Pick<EtcdFiles, 'directory' | 'client'>): string {
+  // without empty lines: one would end the command that sends the pair
+  const readPair = `grep -h . ${client.certificate} ${client.key}`;
+  const start = `umask 077 && ${readPair} >${loadedPair} && exec ${haproxyCommand(etcdBalancer).join(' ')}`;
+  return balancerPod(etcdBalancer, ['sh', '-c', start], {
     image,
     tier: 'control-plane',
     requests: { cpu: '25m', memory: '32Mi' },
-    ready: haproxyReadinessScript(etcdBalancer),
+    certificates: directory,
+    ready: `${followRenewal(readPair)}\n${haproxyReadinessScript(etcdBalancer)}`,
   });
+}

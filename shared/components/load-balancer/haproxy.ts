@@ -12,6 +12,7 @@ export const haproxyFiles = ({ name, directory, run }: Balancer) => ({
   revision: `${run}/haproxy-revision`,
   /** Where the health page is served. */
   socket: `${run}/haproxy.sock`,
+  adminSocket: `${run}/haproxy-admin.sock`,
 });
 
 /**
@@ -21,7 +22,7 @@ export const haproxyFiles = ({ name, directory, run }: Balancer) => ({
 export function haproxyConfiguration(balancer: Balancer, sections: string, backend = 'masters'): Configuration {
   const text = (revision: string) => `global
     log stdout format raw local0 notice
-    stats socket ${balancer.run}/haproxy-admin.sock mode 600 level admin expose-fd listeners
+    stats socket ${haproxyFiles(balancer).adminSocket} mode 600 level admin expose-fd listeners
     fd-hard-limit 50000
     hard-stop-after 10m
 
@@ -68,6 +69,8 @@ case $balancer in *' up') exit 0 ;; esac
 exit 1`;
 }
 
-/** The manifest of a HAProxy as a static pod. Its master process reads the configuration again at SIGHUP. */
-export const haproxyPod = (balancer: Balancer, pod: BalancerPod): string =>
-  balancerPod(balancer, ['haproxy', '-W', '-db', '-f', haproxyFiles(balancer).config], pod);
+/** HAProxy with a master process, which reads the configuration again at SIGHUP. */
+export const haproxyCommand = (balancer: Balancer): string[] => ['haproxy', '-W', '-db', '-f', haproxyFiles(balancer).config];
+
+/** The manifest of a HAProxy as a static pod. */
+export const haproxyPod = (balancer: Balancer, pod: BalancerPod): string => balancerPod(balancer, haproxyCommand(balancer), pod);

@@ -26,6 +26,8 @@ export interface BalancerPod {
   readonly requests: { readonly cpu: string; readonly memory: string };
   /** The path of the self-signed cluster CA on the host; absent if nothing reads `caPathInPod`. */
   readonly trustAnchor?: string;
+  /** A directory with certificates, at the same path in the container. A mounted file would not follow a renewal. */
+  readonly certificates?: string;
   /** A shell script that succeeds while the pod is ready; absent if the pod has no readiness probe. */
   readonly ready?: string;
 }
@@ -34,7 +36,7 @@ export interface BalancerPod {
 export function balancerPod(
   balancer: Balancer,
   command: readonly string[],
-  { image, tier, requests, trustAnchor, ready }: BalancerPod,
+  { image, tier, requests, trustAnchor, certificates, ready }: BalancerPod,
 ): string {
   const { name, directory, run: runDirectory } = balancer;
   return yaml({
@@ -58,6 +60,7 @@ export function balancerPod(
             { name: 'config', mountPath: directory, readOnly: true },
             { name: 'run', mountPath: runDirectory },
             ...(trustAnchor === undefined ? [] : [{ name: 'ca', mountPath: caPathInPod, readOnly: true }]),
+            ...(certificates === undefined ? [] : [{ name: 'certificates', mountPath: certificates, readOnly: true }]),
           ],
         },
       ],
@@ -65,6 +68,7 @@ export function balancerPod(
         { name: 'config', hostPath: { path: directory, type: 'Directory' } },
         { name: 'run', hostPath: { path: runDirectory, type: 'DirectoryOrCreate' } },
         ...(trustAnchor === undefined ? [] : [{ name: 'ca', hostPath: { path: trustAnchor, type: 'File' } }]),
+        ...(certificates === undefined ? [] : [{ name: 'certificates', hostPath: { path: certificates, type: 'Directory' } }]),
       ],
     },
   });

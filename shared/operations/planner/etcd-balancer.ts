@@ -12,6 +12,7 @@ import type { Resource } from '../../plan/resources/resource.ts';
 import type { StepDraft } from './step.ts';
 import { stepId } from '../../plan/step-draft.ts';
 import * as core from '../../plan/steps/core.ts';
+import { etcdFiles } from '../../spec/etcd-files.ts';
 import { etcdNodes } from '../../spec/roles.ts';
 import type { NamedNode } from '../../spec/resolve.ts';
 
@@ -33,7 +34,7 @@ export const etcdBalancerResources = (site: Site, node: SiteNode): Resource[] =>
     kind: 'file',
     path: etcdBalancerFiles.pod,
     mode: 0o600,
-    content: etcdBalancerPod(requireImage(site.bundle, archOf(node), etcdBalancerImage).name),
+    content: etcdBalancerPod(requireImage(site.bundle, archOf(node), etcdBalancerImage).name, etcdFiles(site.spec)),
   },
 ];
 
@@ -45,7 +46,7 @@ export const etcdBalancers = (site: Site): StepDraft[] =>
       phase: 'etcd',
       kind: core.etcdBalancer,
       node,
-      needs: [stepId(core.prepare, node), ...etcdNodes(site).map((member) => stepId(core.etcdPromoteLearner, member))],
+      needs: [stepId(core.certificates, node), ...etcdNodes(site).map((member) => stepId(core.etcdPromoteLearner, member))],
       resources: etcdBalancerResources(site, node),
       membership: { dependsOn: 'masters', resources: etcdBalancerMembers([...site.nodes, ...site.unreachable]) },
     }));
