@@ -22,8 +22,8 @@ const releaseFor = (version: string) => {
 };
 
 describe('the catalogue', () => {
-  it('has every minor version from 1.30 to 1.37 once, in order', () => {
-    expect(releases.map(({ minor }) => minor)).toEqual([30, 31, 32, 33, 34, 35, 36, 37]);
+  it('has every minor version from 1.30 to 1.38 once, in order', () => {
+    expect(releases.map(({ minor }) => minor)).toEqual([30, 31, 32, 33, 34, 35, 36, 37, 38]);
   });
 
   it('has no entry for versions that are too new, too old or invalid', () => {
@@ -45,6 +45,7 @@ describe('the catalogue', () => {
     ['1.34.4', '3.6.5-0', 'v1.12.1', '3.10.1'],
     ['1.35.4', '3.6.6-0', 'v1.13.1', '3.10.1'],
     ['1.37.2', '3.7.0-0', 'v1.14.6', '3.10.2'],
+    ['1.38.0', '3.7.3-0', 'v1.15.0', '3.10.2'],
   ])('has the images that kubeadm needs for %s', (version, etcd, coredns, pause) => {
     expect(kubeadmTags(releaseFor(version))).toMatchObject({ etcd, coredns, pause });
   });

@@ -9,8 +9,8 @@ const host = (name: string, kernel: string, cgroup: HostCapabilities['cgroup'] =
 
 describe('the newest version that runs on all hosts', () => {
   it('is the newest of the catalogue if no host prevents it', () => {
-    expect(findNewestSupported([host('m1', '6.1.0-28-amd64')])).toEqual({ version: '1.37.3', next: undefined });
-    expect(findNewestSupported([])).toEqual({ version: '1.37.3', next: undefined });
+    expect(findNewestSupported([host('m1', '6.1.0-28-amd64')])).toEqual({ version: '1.38.0', next: undefined });
+    expect(findNewestSupported([])).toEqual({ version: '1.38.0', next: undefined });
   });
 
   it('is limited by the oldest kernel, and names its host', () => {

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { allTraits, down, onNode } from '../lab/lab.ts';
 import { type BarqueOptions, program } from '../lab/scenarios/barque.ts';
 import { expectSuccess, prepareLab } from '../lab/scenarios/deploy.ts';
-import { buildRelease, releases } from '../lab/scenarios/releases.ts';
+import { buildRelease, releasedKubernetes, releases } from '../lab/scenarios/releases.ts';
 import type { Stage } from '../lab/scenarios/stage.ts';
 import { type Figures, type Prepare, quickRuns, repeatRuns } from './table/part.ts';
 
@@ -13,7 +13,7 @@ export const prepareStatus: Prepare = async (stage, tool) => {
   const file = tool === 'release' ? await buildRelease(stage, releases.fifth) : program;
   return async () => {
     await down(stage.lab);
-    const { operator } = await prepareLab(stage, { etcd: 'stacked', as: 'ops', without: allTraits });
+    const { operator } = await prepareLab(stage, { version: releasedKubernetes, etcd: 'stacked', as: 'ops', without: allTraits });
     const apply: Start = (options) => expectSuccess(operator.run('apply', { ...options, program: file }));
     const status: Start = async (options) => {
       const result = await operator.operate(['status'], { ...options, program: file }).ended;

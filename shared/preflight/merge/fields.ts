@@ -2,7 +2,7 @@
 // Source: https://kubernetes.io/docs/reference/config-api/.
 
 /** The newest minor version whose types these lists were compared with. A test fails if the catalogue has a newer one. */
-export const fieldsCompleteUpTo = 37;
+export const fieldsCompleteUpTo = 38;
 
 export type Scalar = 'string' | 'boolean' | 'integer' | 'number' | 'duration' | 'arguments' | 'proxy-mode' | 'any';
 /** The type of a field. `[shape]` is a list of that shape, and `{ '*': shape }` is a map with arbitrary keys. */
@@ -96,7 +96,8 @@ const kubelet: Fields = {
     imagePullCredentialsVerificationPolicy clusterDomain kubeletCgroups systemCgroups cgroupRoot cgroupDriver cpuManagerPolicy
     memoryManagerPolicy topologyManagerPolicy topologyManagerScope hairpinMode podCIDR resolvConf contentType containerLogMaxSize
     configMapAndSecretChangeDetectionStrategy reservedSystemCPUs showHiddenMetricsForVersion systemReservedCgroup kubeReservedCgroup
-    volumePluginDir providerID containerRuntimeEndpoint imageServiceEndpoint memoryReservationPolicy`),
+    volumePluginDir providerID containerRuntimeEndpoint imageServiceEndpoint memoryReservationPolicy
+    clientCertificateKeyAlgorithm serverCertificateKeyAlgorithm`),
   ...fieldsOfType(
     'boolean',
     `enableServer rotateCertificates serverTLSBootstrap enableDebuggingHandlers enableContentionProfiling cgroupsPerQOS
@@ -198,6 +199,7 @@ export const addedFields: readonly (readonly [path: RegExp, minor: number])[] = 
   [/\.httpEndpoints$/, 35],
   [/^kubelet\.(memoryReservationPolicy|tlsCurvePreferences)$/, 36],
   [/^kubelet\.defaultPodSysctls$/, 37],
+  [/^kubelet\.(client|server)CertificateKeyAlgorithm$/, 38],
 ];
 
 /** Fields of v1beta3, which Barque writes up to Kubernetes 1.30, and their replacements in v1beta4. */

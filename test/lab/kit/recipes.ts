@@ -1,4 +1,12 @@
-import { kubeadmTags, type Release, findRelease, tags } from '../../../shared/catalog/releases.ts';
+import {
+  defaultVersion,
+  findRelease,
+  kubeadmTags,
+  latestPatchVersion,
+  type Release,
+  tags,
+} from '../../../shared/catalog/releases.ts';
+import { minorOf } from '../../../shared/catalog/upgrade-path.ts';
 
 /** How to build a component from a Go module. Versions are fixed, so the same recipe gives the same program. */
 export interface Recipe {
@@ -31,6 +39,9 @@ const staging = `api apiextensions-apiserver apimachinery apiserver cli-runtime 
   dynamic-resource-allocation endpointslice externaljwt kms kube-aggregator kube-controller-manager kube-proxy kube-scheduler
   kubectl kubelet metrics mount-utils pod-security-admission sample-apiserver streaming`.split(/\s+/);
 
+/** Those that were added later, with the minor version that added them. */
+const laterStaging = { ktesting: 38 } as const;
+
 /** Substitute versions for staging modules whose matching version is missing on some Go proxies. */
 const instead: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   '1.32.13': { 'k8s.io/endpointslice': 'v0.32.0' },
@@ -47,10 +58,14 @@ export const condaForge = { kubernetes: '1.30.3', helm: '3.18.5' } as const;
 /** More versions from conda-forge, which upgrade scenarios start from. */
 export const condaForgePath = ['1.31.4', '1.32.3', '1.33.4', '1.34.3'] as const;
 
+/** The newest patch of the minor version before the default one. */
+export const previousVersion = latestPatchVersion(catalogued(`1.${minorOf(defaultVersion) - 1}.0`));
+
 /** Kubernetes' programs, from upstream's own main packages. */
 export function kubernetes(version: string): Recipe {
   const [major = '', minor = '', patch = ''] = version.split('.');
   const base = 'k8s.io/component-base/version';
+  const modules = [...staging, ...Object.entries(laterStaging).flatMap(([name, since]) => (Number(minor) < since ? [] : [name]))];
   return {
     name: 'kubernetes',
     version,
@@ -59,7 +74,7 @@ export function kubernetes(version: string): Recipe {
       Object.values(kubernetesPrograms).flatMap((names) => names.map((name) => [name, `k8s.io/kubernetes/cmd/${name}`])),
     ),
     replace: {
-      ...Object.fromEntries(staging.map((name) => [`k8s.io/${name}`, `v0.${minor}.${patch}`])),
+      ...Object.fromEntries(modules.map((name) => [`k8s.io/${name}`, `v0.${minor}.${patch}`])),
       ...instead[version],
     },
     variables: {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
-import { defaultVersion } from '../../../shared/catalog/releases.ts';
 import { layout } from '../../../shared/model/layout.ts';
+import { hasKits } from '../kit/kit.ts';
 import { condaForgePath } from '../kit/recipes.ts';
 import { allButForwarding, down, off, on, onNode } from '../lab.ts';
 import { changedSteps, deploy, expectSuccess, prepareLab } from './deploy.ts';
@@ -9,7 +9,7 @@ import { changesBetween, type Footprint } from './footprint.ts';
 import { checkHealthy, formatFinding, readHealth } from './health/status.ts';
 import { readStartTimes } from './in-use/cluster-state.ts';
 import { kubectlOutside } from './kubectl.ts';
-import { buildRelease, findMissingCommit, releases } from './releases.ts';
+import { buildRelease, findMissingCommit, releasedKubernetes, releases } from './releases.ts';
 import type { Scenario, Stage } from './stage.ts';
 import { until } from './until.ts';
 import type { Cluster } from './verify-cluster.ts';
@@ -68,12 +68,13 @@ async function checkEmptyMemberServesNothing(stage: Stage, { nodes, topology }: 
   await onNode(lab, 'm1', `! test -e /var/lib/etcd/member/wal && ! ${askApi}`);
 }
 
+/** 0.2.0 cannot deploy Kubernetes 1.35 or later on the lab's cgroup v1. */
+const kubernetesOf = (commit: string): string => (commit === releases.second ? condaForgePath[3] : releasedKubernetes);
+
 async function converge(stage: Stage, release: string, commit: string, etcd: Topology, risks: readonly string[]): Promise<void> {
   const { lab, step, check, say } = stage;
   const program = await buildRelease(stage, commit);
-  // 0.2.0 cannot deploy Kubernetes 1.35 or later on the lab's cgroup v1
-  const version = commit === releases.second ? condaForgePath[3] : defaultVersion;
-  const options = { version, workers: 1, etcd, without: allButForwarding };
+  const options = { version: kubernetesOf(commit), workers: 1, etcd, without: allButForwarding };
   const cluster = await prepareLab(stage, options);
   const { operator, nodes } = cluster;
   await step(`deployed by ${release}`, () => expectSuccess(operator.run('apply', { program })));
@@ -134,6 +135,7 @@ const scenario = (release: string, commit: string, etcd: Topology, risks: readon
   minutes: 45,
   expectedSeconds: 800,
   lacks: () => findMissingCommit(commit),
+  isCached: hasKits(kubernetesOf(commit)),
   run: (stage) => converge(stage, release, commit, etcd, risks),
 });
 

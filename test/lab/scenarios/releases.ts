@@ -11,6 +11,9 @@ export const releases = {
   fourth: 'a5548bfe',
   fifth: '0f49b261',
 } as const;
+/** The newest Kubernetes that the releases from 0.3.0 on know. */
+export const releasedKubernetes = '1.37.3';
+
 const repository = join(import.meta.dirname, '../../..');
 
 /** Names the commit if it is missing, as in a shallow clone. */

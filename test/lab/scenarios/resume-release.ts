@@ -4,7 +4,8 @@ import { allButForwarding } from '../lab.ts';
 import { describeExit } from './barque.ts';
 import { applyQuietUpdates, checkReapplyIsNoOp, expectSuccess, prepareLab } from './deploy.ts';
 import { readIdentity } from './killed.ts';
-import { buildRelease, findMissingCommit, releases } from './releases.ts';
+import { hasKits } from '../kit/kit.ts';
+import { buildRelease, findMissingCommit, releasedKubernetes, releases } from './releases.ts';
 import type { Scenario } from './stage.ts';
 import { verifyClusterExternally } from './verify-cluster.ts';
 
@@ -18,10 +19,11 @@ const killedIn = (part: string, when: string, stepPrefix: string): Scenario => (
   minutes: 15,
   expectedSeconds: 160,
   lacks,
+  isCached: hasKits(releasedKubernetes),
   run: async (stage) => {
     const { step } = stage;
     const program = await buildRelease(stage, commit);
-    const cluster = await prepareLab(stage, { as: 'root', without: allButForwarding });
+    const cluster = await prepareLab(stage, { version: releasedKubernetes, as: 'root', without: allButForwarding });
     const { operator } = cluster;
     await step(`the apply of ${commit} is killed ${when}`, async () => {
       const onEvent = (event: RunEvent) => {

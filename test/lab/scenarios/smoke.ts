@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
-import { defaultVersion } from '../../../shared/catalog/releases.ts';
 import { signingKeys } from '../lab.ts';
 import { build, formatBuildResult, startBuild } from './bundle/build.ts';
 import { behindProxy } from './bundle/proxy.ts';
@@ -12,7 +11,8 @@ import type { Scenario, Stage } from './stage.ts';
 /** The shortest complete deployment, from a bundle that is built as a user builds it. */
 export const smoke: Scenario = {
   name: 'smoke',
-  shows: `the default bundle (${defaultVersion}), built through a proxy; three masters and a worker, external etcd, bare nodes, a user with sudo and a password`,
+  shows:
+    'the default bundle, built through a proxy; three masters and a worker, external etcd, bare nodes, a user with sudo and a password',
   minutes: 45,
   run: async (stage) => {
     const cluster = await deploy(stage, { bare: true, hasPassphrase: true, bundle: await buildDefaultBundle(stage) });

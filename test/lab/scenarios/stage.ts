@@ -7,7 +7,7 @@ import { labFromEnvironment, type Lab } from '../lab.ts';
 export interface Scenario {
   /** Scenarios with a common subject are named `GROUP/NAME`. */
   readonly name: string;
-  /** What it tests, in one line. */
+  /** What it tests, in one line. It stands beside old results, so it names no version that follows the catalogue. */
   readonly shows: string;
   /** The time limit against hangs. With two cores and a filled cache it needs a third of it. */
   readonly minutes: number;

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { load } from 'js-yaml';
 import { z } from 'zod';
 import { defaultVersion } from '../../../../shared/catalog/releases.ts';
+import { previousVersion } from '../../kit/recipes.ts';
 import { merge } from '../../../../shared/model/merge.ts';
 import { labSpec } from '../../lab.ts';
 import { containerdInContainer } from '../../spec.ts';
@@ -18,13 +19,11 @@ const reports = join(import.meta.dirname, '../../../../coverage/lab-conformance'
 /** The tests that need upstream's own image: they expect Alpine, and a message of busybox's shell. */
 const skippedTests = ['ImageVolume should succeed with pod and pull policy of Always', 'should not write to root filesystem'];
 
-// one minor: the upgrade scenarios compare longer paths with a new cluster, and each version is a build of a quarter of an hour
-const previousVersion = '1.36.8';
-
 /** Kubernetes' own conformance tests. Their images are stand-ins, so this is evidence and no certification. */
 export const conformanceUpgraded: Scenario = {
   name: 'conformance-upgraded',
-  shows: `Kubernetes' conformance tests, Serial and Slow ones included, with stand-in images; one master and two workers, stacked etcd, upgraded from ${previousVersion} to ${defaultVersion}`,
+  shows:
+    "Kubernetes' conformance tests, Serial and Slow ones included, with stand-in images; one master and two workers, stacked etcd, upgraded by one minor version",
   minutes: 120,
   run: runConformance,
 };

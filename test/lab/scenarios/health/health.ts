@@ -6,7 +6,8 @@ import { checkReapplyIsNoOp, prepareLab, expectSuccess } from '../deploy.ts';
 import { runDrill } from '../drill/measured.ts';
 import { getObjects, isReady, kubectlOutside } from '../kubectl.ts';
 import type { Cluster } from '../verify-cluster.ts';
-import { buildRelease, findMissingCommit, releases } from '../releases.ts';
+import { hasKits } from '../../kit/kit.ts';
+import { buildRelease, findMissingCommit, releasedKubernetes, releases } from '../releases.ts';
 import { type EtcdTopology, onStandardCluster, type SharingScenario } from '../shared-cluster.ts';
 import type { Scenario, Stage } from '../stage.ts';
 import { readStartTimes } from '../in-use/cluster-state.ts';
@@ -133,10 +134,11 @@ export const healthReleased: Scenario = {
   shows: `a cluster made by ${releases.third} has no fault but being outdated, and its lost files are made again without a baseline`,
   minutes: 20,
   lacks: () => findMissingCommit(releases.third),
+  isCached: hasKits(releasedKubernetes),
   run: async (stage) => {
     const { lab, step } = stage;
     const program = await buildRelease(stage, releases.third);
-    const cluster = await prepareLab(stage, { etcd: 'stacked', without: allButForwarding });
+    const cluster = await prepareLab(stage, { version: releasedKubernetes, etcd: 'stacked', without: allButForwarding });
     const { operator } = cluster;
     await step(`deployed by ${releases.third}`, () => expectSuccess(operator.run('apply', { program })));
     await checkHealthy(stage, cluster, `made by ${releases.third}`, 0, { isOfEarlierRelease: true });

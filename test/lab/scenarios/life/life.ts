@@ -34,7 +34,7 @@ function lifeScenario({ name, etcd, masters, seed: defaultSeed }: (typeof lifeVa
     shows: `a year in the life of a cluster in use: each kind of operation once, with kills, power cuts and faults; three masters, ${etcd} etcd, ${from} to ${to}`,
     minutes: 150,
     expectedSeconds: 4800,
-    isCached: hasKits(from),
+    isCached: hasKits(from, to),
     run: async (stage) => runLife(stage, { etcd, masters, seed }, await (chosenStory(seed) ?? labStory(seed, masters))),
   };
 }

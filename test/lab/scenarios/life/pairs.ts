@@ -28,7 +28,7 @@ export const pairs: Scenario = {
   shows: `${pairCount} seeded pairs of operations, the first stopped by a kill or a lost master, end as the simulator predicts`,
   minutes: 120,
   expectedSeconds: 2400,
-  isCached: hasKits(from),
+  isCached: hasKits(from, to),
   run: async (stage) => {
     const { step, check, say } = stage;
     const seed = Number(process.env['BARQUE_SEED'] ?? 1);

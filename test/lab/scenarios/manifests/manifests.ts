@@ -53,7 +53,7 @@ const localManifestPath = (url: string): string => join(process.env['BARQUE_LAB_
 /** Uses real API servers to validate every manifest, and so also each component's declared minimum version. */
 export const manifests: Scenario = {
   name: 'manifests',
-  shows: `every manifest that Barque writes or patches is applied to a real API server: ${condaForge.kubernetes} and ${defaultVersion}`,
+  shows: `every manifest that Barque writes or patches is applied to a real API server: ${condaForge.kubernetes} and the default version`,
   minutes: 45,
   isCached: hasKits(condaForge.kubernetes),
   lacks: async () => {

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { defaultVersion } from '../../../../shared/catalog/releases.ts';
 import { merge } from '../../../../shared/model/merge.ts';
 import { hasKits, hasPrograms } from '../../kit/kit.ts';
-import { e2eRecipe } from '../../kit/recipes.ts';
+import { e2eRecipe, previousVersion } from '../../kit/recipes.ts';
 import { firstNicAddresses, inLab, move, networks, newNetwork, onNode } from '../../lab.ts';
 import { containerdInContainer } from '../../spec.ts';
 import { containerdMirrorConfig, withImages } from '../conformance/images.ts';
@@ -16,8 +16,6 @@ import { upgradeBundle } from '../upgrade/bundle.ts';
 import { bundleWithCni, flannelStandIn, lacksCni } from './bundles.ts';
 import { checkPowerCycle, checkReset, checkStatus, deployMeshCluster, type MeshCluster } from './cluster.ts';
 import { checkMesh } from './mesh.ts';
-
-const previousVersion = '1.36.8';
 
 const checkNodeAddresses = ({ check, lab }: Stage, { kubectl, nodes }: MeshCluster): Promise<void> =>
   check('every node has both addresses, and no IPv6 default route', async () => {
@@ -96,7 +94,8 @@ async function checkIpv6Renumbered(stage: Stage, { operator, kubectl, nodes }: M
 
 export const dualStackOperations: Scenario = {
   name: 'dual-stack-calico-operations',
-  shows: `dual stack with calico keeps working through a join, an upgrade from ${previousVersion}, a restore, a new IPv6 address, and a move to other IPv4 and IPv6 networks`,
+  shows:
+    'dual stack with calico keeps working through a join, an upgrade by one minor version, a restore, a new IPv6 address, and a move to other IPv4 and IPv6 networks',
   minutes: 50,
   expectedSeconds: 800,
   isCached: async (lab) => (await hasKits(previousVersion)(lab)) && (await hasPrograms(lab, [flannelStandIn])),

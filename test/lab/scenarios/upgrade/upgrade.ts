@@ -1,9 +1,10 @@
 import assert from 'node:assert/strict';
+import { defaultVersion } from '../../../../shared/catalog/releases.ts';
 import * as fc from 'fast-check';
 import { listBackups } from '../../../../electron/engine/workspace/backups/backups.ts';
 import { availabilityLines, longestOutage } from '../../../../shared/operations/run/availability.ts';
 import type { RunEvent } from '../../../../shared/operations/run/event.ts';
-import { condaForgePath } from '../../kit/recipes.ts';
+import { condaForgePath, previousVersion } from '../../kit/recipes.ts';
 import { hasKits, findMissingConda } from '../../kit/kit.ts';
 import { allButForwarding, labSpec, off, on, onNode } from '../../lab.ts';
 import { type Barque, type BarqueResult, describeExit } from '../barque.ts';
@@ -139,7 +140,7 @@ const combineRuns = (runs: readonly BarqueResult[]): Pick<BarqueResult, 'seconds
 
 export const upgrade: Scenario = {
   name: 'upgrade',
-  isCached: hasKits(v134, v135, v136),
+  isCached: hasKits(v134, v135, v136, v137),
   shows: `${v134}, deployed by ${releases.second}, to ${v137} in one run, external etcd 3.6 to 3.7: the dry run names ten obstacles; five seeded SIGKILLs`,
   minutes: 60,
   lacks: async () => (await findMissingCommit(releases.second)) ?? findMissingConda(),
@@ -175,6 +176,18 @@ export const upgrade: Scenario = {
     };
     await underLoad(stage, cluster, 'barque upgrade, killed five times', killAndResumeRepeatedly);
     await verifyUpgraded(stage, cluster);
+  },
+};
+
+export const upgradeToDefault: Scenario = {
+  name: 'upgrade-to-default',
+  isCached: hasKits(previousVersion),
+  shows: 'from the minor version before the default one, external etcd, under a writing client and a client of a service',
+  minutes: 45,
+  expectedSeconds: 480,
+  run: async (stage) => {
+    stage.say(`        from ${previousVersion} to ${defaultVersion}`);
+    await upgradeUnderLoad(stage, await deployForUpgrade(stage, previousVersion, defaultVersion, { workers: 2 }));
   },
 };
 
@@ -230,7 +243,7 @@ export const upgradeOldEtcd: Scenario = {
 
 export const upgradeStacked: Scenario = {
   name: 'upgrade-stacked',
-  isCached: hasKits(v136),
+  isCached: hasKits(v136, v137),
   shows: `${v136} to ${v137}, stacked etcd 3.6 to 3.7: an API server that cannot start is rolled back; a power cut; a rolling reboot`,
   minutes: 60,
   run: async (stage) => {
@@ -305,7 +318,7 @@ async function rebootAll(
 
 export const upgradeEqualsNew: Scenario = {
   name: 'upgrade-equals-new',
-  isCached: hasKits(v135, v136),
+  isCached: hasKits(v135, v136, v137),
   shows: `one master with stacked etcd and a worker, ${v135} to ${v137}: the same as a new cluster; cordon, drain, reboot and uncordon`,
   minutes: 45,
   run: async (stage) => {

@@ -12,7 +12,8 @@ import { until } from '../until.ts';
 /** Runs the README's deployment guide as a user does, on a real kernel and without lab settings. */
 export const readme: Scenario = {
   name: 'readme',
-  shows: `the README's commands, word for word on a terminal: ${defaultVersion} on a virtual machine with Debian 13, cgroup v2 and AppArmor; rebooted; verified`,
+  shows:
+    "the README's commands, word for word on a terminal: the default version on a virtual machine with Debian 13, cgroup v2 and AppArmor; rebooted; verified",
   minutes: 90,
   run: async (stage) => {
     const { lab, step, check, say, signal } = stage;
