@@ -1,4 +1,5 @@
 // The impact summary in an operation's confirmation prompt: what is interrupted, what is lost, what is kept, and the duration.
+import { lacksRedundancy } from '../spec/roles.ts';
 import { z } from 'zod';
 import type { Language, LocalizedText } from '../model/language.ts';
 import type { Step } from '../plan/plan.ts';
@@ -166,9 +167,4 @@ export function nameGuard(
   const { risks, typeCluster, typeNode } = messages[language];
   const request = node === undefined ? typeCluster(cluster) : typeNode(node);
   return risk && { name: node ?? cluster, isNode: node !== undefined, prompt: `${risks[risk]}${request}` };
-}
-
-/** Whether the API depends on a single host. */
-export function lacksRedundancy({ masters, etcdHosts }: Pick<PlanFacts, 'masters' | 'etcdHosts'>): boolean {
-  return masters.length < 2 || etcdHosts.length < 3;
 }

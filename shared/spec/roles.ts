@@ -37,10 +37,27 @@ export const etcdNodes = <N extends Pick<ControlPlaneRoles, 'etcd'>>({ nodes }: 
 export const awaitsMemberMove = (spec: WithNodes, node: Pick<NodeSpec, 'roles'> & ControlPlaneRoles): boolean =>
   node.etcd && !wantsMember(spec, node);
 
+/** The spec in which the masters that still await the move have the role `etcd`, as they do in fact. */
+export const withRecordedMembers = <S extends Pick<ClusterSpec, 'nodes'>>(
+  spec: S,
+  recorded: readonly { readonly name: string; readonly etcd: boolean }[],
+): S => ({
+  ...spec,
+  nodes: spec.nodes.map((node) =>
+    !wantsMember(spec, node) && recorded.some(({ name, etcd }) => etcd && name === node.name)
+      ? { ...node, roles: [...node.roles, 'etcd'] }
+      : node,
+  ),
+});
+
 /** The roles with which a node has the most ports and images, and the fewest. */
 export const wholeControlPlane: ControlPlaneRoles = { master: true, etcd: true };
 export const plainWorker: ControlPlaneRoles = { master: false, etcd: false };
 
 /** Whether the API is down while one host of the control plane is: it has the only API server, or etcd needs it for a quorum. */
+export const lacksRedundancy = ({ masters, etcdHosts }: Readonly<Record<'masters' | 'etcdHosts', readonly unknown[]>>): boolean =>
+  masters.length < 2 || etcdHosts.length < 3;
+
+/** `lacksRedundancy` for nodes. */
 export const hasSinglePoint = (nodes: readonly ControlPlaneRoles[]): boolean =>
-  nodes.filter(({ master }) => master).length < 2 || etcdNodes({ nodes }).length < 3;
+  lacksRedundancy({ masters: nodes.filter(({ master }) => master), etcdHosts: etcdNodes({ nodes }) });

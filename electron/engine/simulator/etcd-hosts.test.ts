@@ -3,6 +3,7 @@ import { etcdBalancerFiles } from '../../../shared/components/etcd-balancer/bala
 import { layout, unitPath } from '../../../shared/model/layout.ts';
 import { ProblemError } from '../../../shared/problems/problem.ts';
 import type { ClusterSpec, Role } from '../../../shared/spec/cluster-spec.ts';
+import { listCertificates } from '../use-cases/certificates.ts';
 import { readRecord } from '../workspace/record.ts';
 import { createSentinel, kubectl, readClusterView } from './cluster-view.fixture.ts';
 import { type Practice, startPractice } from './practice.fixture.ts';
@@ -139,6 +140,12 @@ describe('the members of a running cluster', { timeout: 120_000 }, () => {
   it('stay on the masters after an apply, and move with the command', async () => {
     const { spec, request } = await addEtcdHosts();
     await expectHealthy(spec, [...masters, ...etcdHosts], ['etcd.move-pending']);
+    const access = { workspace: practice.workspace, spec, connectOptions: await practice.connectOptions() };
+    const { certificates } = await listCertificates(access, new AbortController().signal);
+    expect(certificates.filter(({ path }) => path.endsWith('/peer.crt')).map(({ host }) => host)).toEqual([
+      ...masters,
+      ...etcdHosts,
+    ]);
     expect(await practice.operate({ ...request, accepted: [] }, { spec })).toMatchObject(success);
     await expectHealthy(spec, etcdHosts);
     expect((await readRecord(practice.workspace.dir))?.nodes.filter(({ etcd }) => etcd).map(({ name }) => name)).toEqual(

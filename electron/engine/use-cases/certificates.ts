@@ -7,6 +7,7 @@ import { collectCertificateInventory } from '../cluster/certificates/inventory.t
 import { withFleet } from '../hosts/fleet.ts';
 import { loadCertificates } from '../cluster/material/cluster-material.ts';
 import type { CaChange } from '../../../shared/cluster/certificates/ca-change.ts';
+import { withRecordedMembers } from '../../../shared/spec/roles.ts';
 import { describeCaChange } from '../cluster/material/ca-generations.ts';
 import { readCaChange } from '../workspace/ca-change.ts';
 import { readRecord } from '../workspace/record.ts';
@@ -47,7 +48,8 @@ export async function listCertificates(
   }
   const { workspace, spec, connectOptions } = access;
   const issued = await issuedCertificates(workspace);
-  const frozen = withFrozenDefaults(spec, await readRecord(workspace.dir));
+  const record = await readRecord(workspace.dir);
+  const frozen = withRecordedMembers(withFrozenDefaults(spec, record), record?.nodes ?? []);
   const warningDays = renewalWarningDays(frozen.certificates);
   return withFleet(spec, connectOptions, signal, async (fleet) => {
     const certificates = await collectCertificateInventory(frozen, issued, fleet, signal);

@@ -1,4 +1,5 @@
-import { everythingKept, lacksRedundancy, sentences } from '../impact.ts';
+import { lacksRedundancy } from '../../spec/roles.ts';
+import { everythingKept, sentences } from '../impact.ts';
 import { clusterOperation, states } from '../operation.ts';
 import { moveEtcdRequest } from './request.ts';
 import * as steps from './steps.ts';

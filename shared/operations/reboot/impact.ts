@@ -1,5 +1,6 @@
 import { drain } from '../../plan/steps/node-lifecycle.ts';
-import { type DescribeImpact, everythingKept, lostByDrain, nameNodes, sentences, targetsOf, lacksRedundancy } from '../impact.ts';
+import { type DescribeImpact, everythingKept, lostByDrain, nameNodes, sentences, targetsOf } from '../impact.ts';
+import { lacksRedundancy } from '../../spec/roles.ts';
 import type { RebootOptions } from './request.ts';
 import { reboot } from './steps.ts';
 
