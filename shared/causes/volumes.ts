@@ -56,3 +56,20 @@ export const nfsUnreachable: KnownCause = {
     }),
   },
 };
+
+/** From the init container of the add-on `nfs`. */
+export const nfsNotWritable: KnownCause = {
+  id: 'nfs-not-writable',
+  source: 'Linux',
+  pattern: /\/\.barque-check.{0,3}: (?:Permission denied|Read-only file system)/,
+  messages: {
+    en: () => ({
+      what: 'The NFS server does not let the node write to the export',
+      remedies: ['Export the directory with `rw,no_root_squash` in `/etc/exports`, and run `exportfs -ra` on the server'],
+    }),
+    zh: () => ({
+      what: 'NFS 服务器不允许该节点写入共享目录',
+      remedies: ['在 `/etc/exports` 中以 `rw,no_root_squash` 导出该目录，并在服务器上运行 `exportfs -ra`'],
+    }),
+  },
+};

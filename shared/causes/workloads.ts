@@ -220,7 +220,7 @@ const searches: readonly (readonly [Topic, readonly KnownCause[]])[] = [
   ['setup', [api.storageClassMissing, noStorageClass, objectMissing, api.insufficientResources]],
   ['setup', [commandMissing, commandNotExecutable, evicted, kubelet.diskPressure, kubelet.memoryPressure]],
   ['exit', [oomKilled, host.inotifyLimit, host.wrongArchitecture]],
-  ['exit', [...gpuDriverCauses, ciliumWithoutApi]],
+  ['exit', [...gpuDriverCauses, ciliumWithoutApi, volumes.nfsNotWritable]],
   ['liveness', [probeFails]],
   ['exit', [containerExited]],
   ['readiness', [probeFails]],

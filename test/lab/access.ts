@@ -55,6 +55,7 @@ export async function waitForSsh(
     'until { exec 3<>"/dev/tcp/$1/22"; } 2>/dev/null && read -r -t 5 line <&3 && [[ $line == SSH-* ]]; do sleep 0.1; done';
   // pam_nologin refuses the user ops while this file exists, and NetworkManager takes the NICs over after sshd has started
   const loginsAllowed = 'until ! test -e /run/nologin; do sleep 0.1; done; ! command -v nm-online || nm-online -sq -t 300';
+  const cloudInitEnded = '; until test -e /run/cloud-init/result.json; do sleep 1; done';
   const wait = {
     seconds: timeoutSeconds[isVm(node) ? 'vm' : 'container'],
     signal,
@@ -66,6 +67,8 @@ export async function waitForSsh(
     inLab(lab, ['bash', '--norc', '-c', banner, 'wait', node.addresses[0] ?? ''], { signal: deadline }),
   );
   await withTimeLimit({ ...wait, what: `${node.name} to let users log in (/run/nologin)` }, async (deadline) =>
-    inLab(lab, [...sshArgv(lab, node), loginsAllowed], { signal: deadline }),
+    inLab(lab, [...sshArgv(lab, node), `${loginsAllowed}${node.image === 'vm-cloud' ? cloudInitEnded : ''}`], {
+      signal: deadline,
+    }),
   );
 }

@@ -5,6 +5,8 @@ import { handbookPages } from './handbook-figures.ts';
 const recorded = [
   'test/lab/results.json',
   'test/lab/last-round.json',
+  'test/lab/cloud/results.json',
+  'docs/systems.md',
   'test/ci/results.json',
   'docs/lab-results.md',
   'docs/reliability.md',

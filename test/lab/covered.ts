@@ -73,6 +73,8 @@ export const covered: Readonly<Record<string, readonly string[]>> = {
     ...engine('node/helper', 'resources/swap-off.ts'),
     ...firewall,
   ],
+  'cloud-image': [...cleaning, ...shared('operations/planner/prepare.ts', 'operations/patch', 'cluster/boot', 'catalog/systems')],
+  nfs: shared('components/application/nfs', 'components/application/controller.ts', 'causes/volumes.ts'),
   selinux: [...shared('operations/planner/prepare.ts'), ...units],
   conformance: [
     ...shared('catalog/releases.json', 'templates', 'components/network/flannel', 'components/runtime', 'components/hardening'),

@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import { mkdir, readdir, rm, writeFile } from 'node:fs/promises';
 import { waitForSsh, ensureKey, onNode } from './access.ts';
 import { networkFiles, siteFiles, writeNodeFiles, type Trait } from './awkward.ts';
+import * as cloud from './cloud/node.ts';
 import { run } from './command.ts';
 import { raiseInotifyLimit } from './inotify.ts';
 import { killLabProcesses } from './leftovers.ts';
@@ -49,6 +50,13 @@ const driverFor = (lab: Lab, name: string): Pick<typeof container, 'start' | 'ki
   vm.exists(lab, name) ? vm : container;
 export const isRunning = (lab: Lab, name: string): Promise<boolean> => driverFor(lab, name).isRunning(lab, name);
 
+/** @param base the file system that nodes share, or a cloud image */
+async function createNode(lab: Lab, node: LabNode, base: string, without: readonly Trait[]): Promise<void> {
+  if (node.image === 'vm-cloud') return await cloud.createNode(lab, node, base);
+  await writeNodeFiles(lab, node, { ...(await siteFiles(base, without)), ...networkFiles(node, without) });
+  await (isVm(node) ? vm : container).createNode(lab, node, base);
+}
+
 /** Starts a lab and waits until every node answers. @throws if one is running already; whatever was started is removed then. */
 export async function up(
   lab: Lab,
@@ -79,7 +87,7 @@ export async function up(
     trees.set(
       name,
       await withTimeLimit({ ...wait, what: `the file system of ${name}`, seconds: timeouts.tree }, (deadline) =>
-        nodeTree(lab, name, deadline),
+        name === 'vm-cloud' ? cloud.cloudImagePath(lab, deadline) : nodeTree(lab, name, deadline),
       ),
     );
   await raiseInotifyLimit(nodes.length, tell);
@@ -96,9 +104,7 @@ export async function up(
       nodes.map(async (node) => {
         await withTimeLimit({ ...wait, what: `${node.name} to start`, seconds: timeouts.node }, async (deadline) => {
           await writeIdentity(lab, node, publicKey);
-          const tree = trees.get(imageOf(node)) ?? '';
-          await writeNodeFiles(lab, node, { ...(await siteFiles(tree, without)), ...networkFiles(node, without) });
-          await (isVm(node) ? vm : container).createNode(lab, node, tree);
+          await createNode(lab, node, trees.get(imageOf(node)) ?? '', without);
           await driverFor(lab, node.name).start(lab, node.name, deadline);
         });
       }),

@@ -142,7 +142,7 @@ describe('the scenarios of the lab', () => {
 
   test('are part of regular lab runs, except the release-only scenarios (VMs, conformance, pairs, manual installation)', () => {
     expect(names(forRelease).join(' ')).toBe(
-      'readme readme-cluster mixed-systems selinux patch-vm lvs lvs-members released/0.2.0 released/0.3.0 released/0.4.0 converge/0.2.0 converge/0.3.0 converge/0.4.0 converge/0.5.0 released/adopted etcd-hosts/operations etcd-hosts/move etcd-hosts/upgrade alerts-and-volumes logins-and-ingress site-add-ons dual-stack-calico-operations conformance-upgraded life-external pairs classic',
+      'readme readme-cluster mixed-systems selinux patch-vm cloud-image nfs lvs lvs-members released/0.2.0 released/0.3.0 released/0.4.0 converge/0.2.0 converge/0.3.0 converge/0.4.0 converge/0.5.0 released/adopted etcd-hosts/operations etcd-hosts/move etcd-hosts/upgrade alerts-and-volumes logins-and-ingress site-add-ons dual-stack-calico-operations conformance-upgraded life-external pairs classic',
     );
     expect(rotating[0]?.name).toBe('smoke');
   });

@@ -10,6 +10,8 @@ export const nodeImage = z.enum([
   'vm-selinux',
   'vm-testing',
   'vm-arm64',
+  'vm-nfs',
+  'vm-cloud',
 ]);
 export type NodeImage = z.infer<typeof nodeImage>;
 export const isVmImage = (image: NodeImage | undefined): boolean => image?.startsWith('vm') ?? false;

@@ -48,6 +48,12 @@ const machineOf = ({ image }: LabNode): (typeof machines)[keyof typeof machines]
  */
 const slowClock = ' nohz=off tsc=reliable tsc_early_khz=7500000';
 
+/**
+ * Coarse timers let Go programs wake less often, and a context switch is what costs the most under emulation. A program at random
+ * addresses is translated anew at each start.
+ */
+export const emulationOptions = 'mitigations=off highres=off init_on_alloc=0 norandmaps';
+
 /** Writes a GRUB that boots the newest kernel on the machine's own disk. QEMU starts it in place of a kernel. */
 async function writeBootLoader(path: string, options: string): Promise<void> {
   await writeFile(`${path}.cfg`, `linux (hd0,gpt2)/vmlinuz ${options}\ninitrd (hd0,gpt2)/initrd.img\nboot\n`);
@@ -70,9 +76,7 @@ export async function createNode(lab: Lab, node: LabNode, tree: string): Promise
   const isSelinux = existsSync(contexts);
   // here, because a relabelling at the first boot would take minutes
   if (isSelinux) await run('setfiles', ['-r', root, contexts, root]);
-  // coarse timers let Go programs wake less often, and a context switch is what costs the most under emulation;
-  // a program at random addresses is translated anew at each start
-  const options = `root=/dev/vda2 rw console=${machineOf(node).console} mitigations=off highres=off init_on_alloc=0 norandmaps${node.slowClock ? slowClock : ''}${isSelinux ? ' security=selinux' : ''}`;
+  const options = `root=/dev/vda2 rw console=${machineOf(node).console} ${emulationOptions}${node.slowClock ? slowClock : ''}${isSelinux ? ' security=selinux' : ''}`;
   await writeFile(file('cmdline'), options);
   const boot = await readdir(join(tree, 'boot'));
   for (const name of ['vmlinuz', 'initrd.img'])
@@ -80,6 +84,16 @@ export async function createNode(lab: Lab, node: LabNode, tree: string): Promise
   if (node.image === 'vm-unpatched') await writeBootLoader(file('grub'), options);
   await writeDisk(file('disk.img'), root);
   await rm(root, { recursive: true });
+}
+
+/** A machine's disks, and what it boots. */
+async function bootArguments({ image }: LabNode, file: (name: string) => string): Promise<string[]> {
+  const drive = (name: string, format: string) => ['-drive', `file=${file(name)},format=${format},if=virtio,cache=unsafe`];
+  // some boot loaders wait for a screen
+  if (image === 'vm-cloud') return [...drive('disk.img', 'qcow2'), ...drive('seed.iso', 'raw'), '-device', 'VGA'];
+  if (image === 'vm-unpatched') return [...drive('disk.img', 'raw'), '-kernel', file('grub')];
+  const kernel = ['-kernel', file('vmlinuz'), '-initrd', file('initrd.img'), '-append', await readFile(file('cmdline'), 'utf8')];
+  return [...drive('disk.img', 'raw'), ...kernel];
 }
 
 /** Turns a machine on; its console goes to the file `log`. A reboot from inside keeps the process. */
@@ -94,11 +108,8 @@ export async function start(lab: Lab, name: string, signal?: AbortSignal): Promi
   const qemu = [
     ...[...machineOf(node).qemu, '-nodefaults', '-display', 'none', '-daemonize', '-pidfile', file('pid')],
     ...['-accel', 'tcg,thread=multi,tb-size=2048', '-m', node.role === 'master' ? '6144' : '3072', '-smp', String(cpus)],
-    ...(existsSync(file('grub'))
-      ? ['-kernel', file('grub')]
-      : ['-kernel', file('vmlinuz'), '-initrd', file('initrd.img'), '-append', await readFile(file('cmdline'), 'utf8')]),
-    ...['-drive', `file=${file('disk.img')},format=raw,if=virtio,cache=unsafe`, '-device', 'virtio-rng-pci'],
-    ...['-serial', `file:${file('log')}`, ...nics],
+    ...(await bootArguments(node, file)),
+    ...['-device', 'virtio-rng-pci', '-serial', `file:${file('log')}`, ...nics],
   ];
   await inLab(lab, qemu, { signal });
   for (const nic of addresses.keys()) await inLab(lab, ['ip', 'link', 'set', linkName(name, nic), 'master', `br${nic}`, 'up']);

@@ -4,6 +4,7 @@ import { z } from 'zod';
 import { findNewestSupported } from '../../shared/catalog/newest.ts';
 import { parseFacts } from '../../shared/cluster/facts/parse.ts';
 import { systemId, systems } from '../../shared/catalog/systems/all.ts';
+import { cloudResultRows, readCloudResults } from '../lab/cloud/results.ts';
 
 /** The data that one public source gives for one host. Fields that it does not mention are absent. */
 const report = z.strictObject({
@@ -55,6 +56,9 @@ const columns: Readonly<Record<string, (entry: Report) => string | number | unde
     entry.cgroupMounts && findNewestSupported([{ name: '', ...toFacts(entry) }]).version?.replace(/\.\d+$/, ''),
 };
 
+const table = ([head = [], ...rows]: string[][]) =>
+  [head, head.map(() => '---'), ...rows].map((cells) => `| ${cells.join(' | ')} |\n`).join('');
+
 test('docs/systems.md lists the published facts of each OS and the newest Kubernetes for it, and marks unknown facts', async () => {
   const head = ['system', 'deployed', ...Object.keys(columns), 'sources'];
   const rows = Object.entries(systems).map(([id, { name, isTested }]) => {
@@ -84,7 +88,13 @@ All are nodes of [the lab](../test/lab/README.md#awkward-nodes); [lab results](l
 An arm64 master, and a kernel with 64 KiB pages such as Kylin's, have never run.
 \`patch\` updates Debian 12 from Debian's archive, with a held package and a 32-bit library. \`patch-vm\` gives Debian 13 a new kernel, and is refused while /boot is full.
 
-**No host of another distribution has run.** What stands for them is an imitation:
+## Cloud images
+
+Each image ran as an emulated worker of a container master. \`debian-13-lab.raw\` is the one that the lab builds.
+[One command](../test/lab/README.md#cloud-images) adds a row for another.
+
+${table(cloudResultRows(readCloudResults()))}
+**No distribution has run that these tables do not name.** What stands for the others is an imitation:
 
 | what | ran with | does not show |
 |---|---|---|
@@ -97,7 +107,5 @@ What others have published about real hosts of each system. **A question mark me
 Kubernetes is what Barque offers for that kernel and cgroup version; it does not say that anybody has run it there.
 Made from \`${folder}\` by \`npx vitest run test/unit/real-hosts -u\`.
 
-${[head, head.map(() => '---'), ...rows].map((cells) => `| ${cells.join(' | ')} |\n`).join('')}`).toMatchFileSnapshot(
-    '../../docs/systems.md',
-  );
+${table([head, ...rows])}`).toMatchFileSnapshot('../../docs/systems.md');
 });

@@ -74,12 +74,21 @@ import { moveEndpoint } from './move-rolling.ts';
 import { patch, patchVm } from './patch.ts';
 import { alertsAndVolumes } from './add-ons/alerts-and-volumes.ts';
 import { loginsAndIngress } from './add-ons/logins-and-ingress.ts';
+import { cloudImage } from './vm/cloud-image.ts';
+import { nfs } from './vm/nfs.ts';
 import { siteAddOns } from './add-ons/site-add-ons.ts';
 import { shutdown } from './shutdown.ts';
 import { smoke } from './smoke.ts';
 import { stacked } from './stacked.ts';
 import { tenYears } from './ten-years.ts';
-import { upgrade, upgradeEqualsNew, upgradeFirstRelease, upgradeOldEtcd, upgradeStacked } from './upgrade/upgrade.ts';
+import {
+  upgrade,
+  upgradeEqualsNew,
+  upgradeFirstRelease,
+  upgradeOldEtcd,
+  upgradeStacked,
+  upgradeToDefault,
+} from './upgrade/upgrade.ts';
 import { userAccess } from './user-access.ts';
 import { oldestVersion } from './versions.ts';
 import { mixedSystems } from './vm/mixed-systems.ts';
@@ -129,7 +138,16 @@ export const areas: Areas<SharingScenario> = {
   'changing a cluster': [reconfigure, applyGuards, [lifeStacked]],
   'power and shutdown': [power, [shutdown]],
   'new addresses': [moves, [moveEndpoint]],
-  upgrade: each(patch, upgrade, upgradeStacked, upgradeFirstRelease, upgradeOldEtcd, upgradeEqualsNew, oldRelease),
+  upgrade: each(
+    patch,
+    upgrade,
+    upgradeToDefault,
+    upgradeStacked,
+    upgradeFirstRelease,
+    upgradeOldEtcd,
+    upgradeEqualsNew,
+    oldRelease,
+  ),
 };
 
 /** Every scenario that comes up in rounds, `smoke` first. */
@@ -142,6 +160,8 @@ export const forRelease: readonly SharingScenario[] = [
   mixedSystems,
   selinux,
   patchVm,
+  cloudImage,
+  nfs,
   ...withLvs,
   ...released,
   ...convergeScenarios,

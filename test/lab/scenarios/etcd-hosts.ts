@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { etcdBalancerFiles } from '../../../shared/components/etcd-balancer/balancer.ts';
 import { autoRenewal } from '../../../shared/templates/auto-renewal.ts';
 import { scheduledBackups } from '../../../shared/templates/scheduled-backup.ts';
 import { type LabNode, labSpec, off, onNode } from '../lab.ts';
@@ -45,6 +46,18 @@ const checkMembers = ({ check, lab }: Stage, members: readonly string[]): Promis
     for (const master of ['m1', 'm2']) assert.equal(await onNode(lab, master, 'pgrep -xc etcd || :'), '0\n');
   });
 
+/** Clients get through even if every check fails, so only the load balancers' health pages show that the checks work. */
+const checkBalancers = ({ check, lab, signal }: Stage): Promise<void> =>
+  check('the load balancers check the members with the current certificate, and no member has a plain port', async () => {
+    const certificate = `openssl x509 -noout -serial -in /etc/etcd/pki/client.crt | cut -d= -f2`;
+    const loaded = `echo 'show ssl cert /dev/shm/client.pem' | socat - ${etcdBalancerFiles.adminSocket} | grep -ci "Serial: 0*$(${certificate})"`;
+    for (const master of ['m1', 'm2']) {
+      await until(`${master} has loaded its certificate`, 30, () => onNode(lab, master, loaded), signal);
+      assert.match(await onNode(lab, master, `curl -s --unix-socket ${etcdBalancerFiles.socket} http://haproxy/`), / up$/);
+    }
+    assert.match(await onNode(lab, 'w2', "ss -Hltn 'sport = :2381'"), /^LISTEN [\d ]+127\.0\.0\.1:2381 .*\n$/);
+  });
+
 const operations: Scenario = {
   name: 'etcd-hosts/operations',
   shows:
@@ -87,6 +100,7 @@ const operations: Scenario = {
     for (const phase of ['trust', 'switch', 'drop'])
       await step(`rotate-ca ${phase}`, () => barque(cluster, 'certs', 'rotate-ca', phase));
     await checkHealthy(stage, cluster, 'after the rotation', 90);
+    await checkBalancers(stage);
 
     await step('w3 is lost', async () => {
       await off(lab, 'w3');
@@ -163,6 +177,7 @@ const move: Scenario = {
     await checkHealthy(stage, cluster, 'moved', 60);
     await checkReapplyIsNoOp(stage, operator);
     await checkTimers(stage, cluster);
+    await checkBalancers(stage);
   },
 };
 

@@ -116,3 +116,9 @@ export function changesBetween(before: ReadonlyMap<string, Footprint>, after: Re
     }),
   );
 }
+
+/** A later boot has other units and random kernel settings, and loaded modules add settings of their own. */
+export const withoutBootState = (footprints: ReadonlyMap<string, Footprint>): Map<string, Footprint> =>
+  new Map(
+    [...footprints].map(([node, parts]) => [node, new Map([...parts].filter(([name]) => name !== 'units' && name !== 'kernel'))]),
+  );

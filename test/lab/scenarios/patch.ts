@@ -19,18 +19,20 @@ const add32Bit = (name: string): string => String.raw`dpkg --add-architecture i3
   dpkg-query -W -f 'Package: ${name}\nVersion: $''{Version}\nArchitecture: i386\nMulti-Arch: same\nMaintainer: none\nDescription: none\n' ${name} >/root/stub/DEBIAN/control &&
   dpkg-deb --build /root/stub && dpkg --install /root/stub.deb`;
 
-/** Probes the hosts and builds a bundle from Debian's archive, as the handbook says. */
-async function buildPatches(
+export const debianKeys = '/usr/share/keyrings/debian-archive-keyring.gpg';
+
+/** Probes the hosts and builds a bundle from their systems' archives, as the handbook says. @param keyrings by system */
+export async function buildPatches(
   { lab, signal, directory }: Stage,
   { operator }: Cluster,
-  systems: readonly string[],
+  keyrings: Readonly<Record<string, string>>,
 ): Promise<string> {
   const folder = await directory();
   const [hosts, bundle] = [join(folder, 'hosts.json'), join(folder, 'patches.barque')];
   const probe = ['probe', '-w', operator.workspace, '--secrets', operator.secrets, '--patches', '--to', hosts];
   const probed = await startBarque(lab, probe, { signal, withoutJson: true }).ended;
   assert.equal(probed.status, 0, describeExit(probed));
-  const keys = systems.flatMap((system) => ['--repository-keys', `${system}=/usr/share/keyrings/debian-archive-keyring.gpg`]);
+  const keys = Object.entries(keyrings).flatMap(([system, path]) => ['--repository-keys', `${system}=${path}`]);
   const options = ['--for', hosts, ...keys, '--key', (await signingKeys(lab, signal)).private];
   await run(process.execPath, [program, 'bundle', 'build', ...options, '--cache', join(lab.cache, 'downloads'), '-o', bundle], {
     signal,
@@ -41,7 +43,8 @@ async function buildPatches(
 const bootIds = ({ lab }: Stage, { nodes }: Cluster): Promise<string[]> =>
   Promise.all(nodes.map(({ name }) => onNode(lab, name, 'systemctl show -p UserspaceTimestampMonotonic; stat -c %Y /proc/1')));
 
-const summarize = ({ notes }: BarqueResult): string => notes.flatMap((note) => /^.* packages?, .*/.exec(note) ?? []).join('; ');
+export const summarize = ({ notes }: BarqueResult): string =>
+  notes.flatMap((note) => /^.* packages?, .*/.exec(note) ?? []).join('; ');
 
 export const patch: Scenario = {
   name: 'patch',
@@ -57,7 +60,9 @@ export const patch: Scenario = {
     await onNode(lab, 'm2', age('dbus'));
     await onNode(lab, 'm3', `${age('libattr1')} && ${add32Bit('libattr1')}`);
     await onNode(lab, 'w1', 'echo sed hold | dpkg --set-selections');
-    const bundle = await step('probe the hosts and build the bundle', () => buildPatches(stage, cluster, ['debian12']));
+    const bundle = await step('probe the hosts and build the bundle', () =>
+      buildPatches(stage, cluster, { debian12: debianKeys }),
+    );
     const apply = (path: string, ...flags: readonly string[]) => operator.operate(['patch', '-b', path, ...flags]).ended;
     await check('a bundle for another system is refused', async () => {
       const other = await modifyBundleCopy(stage, operator.bundle, async (parts, blobs) => [
@@ -122,7 +127,7 @@ export const patchVm: Scenario = {
     const kernel = async () => (await onNode(lab, 'w2', 'uname -r')).trim();
     const before = await kernel();
     const bundle = await step('probe the hosts and build the bundle', () =>
-      buildPatches(stage, cluster, ['debian12', 'debian13']),
+      buildPatches(stage, cluster, { debian12: debianKeys, debian13: debianKeys }),
     );
     const apply = () => cluster.operator.operate(['patch', '-b', bundle, '--node', 'w2']).ended;
     await check('with a full /boot it is refused, and nothing is installed or rebooted', async () => {

@@ -1,16 +1,32 @@
 import { z } from 'zod';
 import { tags } from '../../../catalog/releases.ts';
+import { repositories } from '../../../catalog/repositories.ts';
 import { withFormat } from '../../../model/format.ts';
 import { addressOrName, path as absolutePath } from '../../../model/scalars.ts';
 import { setting } from '../../../model/setting.ts';
 import { application } from '../application.ts';
-import { rbacRule, readVerbs, deployController } from '../controller.ts';
+import { deployController, imageName, rbacRule, readVerbs } from '../controller.ts';
 
-// Sources: README.md of kubernetes-sigs/nfs-subdir-external-provisioner. Experimental: the test lab's kernel has no NFS.
+// Sources: README.md of kubernetes-sigs/nfs-subdir-external-provisioner.
 
 const name = 'nfs-volumes';
 const repository = 'registry.k8s.io/sig-storage/nfs-subdir-external-provisioner';
 const provisioner = 'k8s-sigs.io/nfs-subdir-external-provisioner';
+
+const exportMount = { name: 'export', mountPath: '/persistentvolumes' };
+// as root, with the default capabilities: the directories belong to the users of other pods
+const securityContext = { allowPrivilegeEscalation: false };
+
+/** The provisioner starts on an export that it cannot write to, which is the servers' default, and then leaves every claim Pending. */
+const writeCheck = (image: string): object => ({
+  name: 'check-export',
+  image,
+  imagePullPolicy: 'IfNotPresent',
+  command: ['sh', '-c', 'mkdir -p "$0" && rmdir "$0"', `${exportMount.mountPath}/.barque-check`],
+  terminationMessagePolicy: 'FallbackToLogsOnError',
+  volumeMounts: [exportMount],
+  securityContext,
+});
 
 function parseExport(exported: string): { readonly server: string; readonly path: string } {
   const [server = '', ...rest] = exported.split(':');
@@ -32,10 +48,7 @@ export const nfs = application({
       about: { en: 'whether this is the default StorageClass', zh: '未指定存储类的 PVC 是否使用它' },
     }),
   }),
-  name: {
-    en: 'NFS persistent volumes (experimental: not tested with an NFS server)',
-    zh: 'NFS 服务器上的存储卷（实验性：未连接 NFS 服务器测试）',
-  },
+  name: { en: 'NFS persistent volumes', zh: 'NFS 服务器上的存储卷' },
   fields: {
     export: {
       label: { en: 'Exported directory', zh: 'NFS 共享目录' },
@@ -79,11 +92,14 @@ export const nfs = application({
           ],
           container: {
             env: Object.entries(variables).map(([variable, value]) => ({ name: variable, value })),
-            volumeMounts: [{ name: 'export', mountPath: '/persistentvolumes' }],
-            // as root, with the default capabilities: the directories belong to the users of other pods
-            securityContext: { allowPrivilegeEscalation: false },
+            volumeMounts: [exportMount],
+            securityContext,
           },
-          pod: { securityContext: {}, volumes: [{ name: 'export', nfs: { server, path } }] },
+          pod: {
+            securityContext: {},
+            initContainers: [writeCheck(imageName(bundle, repositories.busybox))],
+            volumes: [{ name: exportMount.name, nfs: { server, path } }],
+          },
           objects: [storageClass],
         }),
     };

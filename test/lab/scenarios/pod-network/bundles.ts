@@ -2,10 +2,9 @@ import assert from 'node:assert/strict';
 import { existsSync } from 'node:fs';
 import { readdir, readFile } from 'node:fs/promises';
 import { basename, join, relative } from 'node:path';
-import { z } from 'zod';
 import { repositoryOf } from '../../../../shared/bundle/find.ts';
 import { findChoice, networkChoices } from '../../../../shared/components/chosen.ts';
-import type { BundlePart, ImagePart } from '../../../../shared/model/bundle.ts';
+import type { BundlePart } from '../../../../shared/model/bundle.ts';
 import { selectPublishedImages } from '../../../../shared/needs/published.ts';
 import { imageParts } from '../../bundle/bundle.ts';
 import { buildPrograms, downloadModuleSource } from '../../kit/kit.ts';
@@ -14,12 +13,12 @@ import { layerTar } from '../../rootfs.ts';
 import { pinnedFile } from '../add-ons/parts.ts';
 import { type BundleBlobs, modifyBundleCopy } from '../changed-bundle.ts';
 import type { Stage } from '../stage.ts';
+import { copyImage, lacksImage } from '../supplied-images.ts';
 
 export type Cni = 'flannel' | 'calico' | 'canal' | 'cilium';
 
-/** The kit does not build Calico. Its manifests and an OCI layout with its images are taken from these directories. */
+/** The kit does not build Calico. Its manifests are taken from this directory, and its images are supplied too. */
 const manifests = process.env['BARQUE_LAB_MANIFESTS'] ?? '/nonexistent';
-const layout = process.env['BARQUE_LAB_IMAGES'] ?? '/nonexistent';
 
 const manifestUrl = (cni: Cni): string => findChoice(networkChoices, cni).published?.url ?? '';
 
@@ -27,25 +26,8 @@ const manifestUrl = (cni: Cni): string => findChoice(networkChoices, cni).publis
 export const lacksCni = (cni: Cni) => (): Promise<string | undefined> => {
   const file = basename(manifestUrl(cni));
   if (!existsSync(join(manifests, file))) return Promise.resolve(`directory BARQUE_LAB_MANIFESTS with ${file}`);
-  return Promise.resolve(existsSync(join(layout, 'index.json')) ? undefined : `OCI layout BARQUE_LAB_IMAGES with its images`);
+  return lacksImage('calico/');
 };
-
-const descriptor = z.object({ digest: z.string().regex(/^sha256:[\da-f]{64}$/), size: z.number() });
-const refName = 'org.opencontainers.image.ref.name';
-const index = z.object({ manifests: z.array(descriptor.extend({ annotations: z.object({ [refName]: z.string() }) })) });
-const imageManifest = z.object({ config: descriptor, layers: z.array(descriptor) });
-
-/** Copies an image from the layout into a bundle; undefined if the layout does not have it. */
-async function copyImage(name: string, { store }: BundleBlobs): Promise<ImagePart | undefined> {
-  if (!existsSync(join(layout, 'index.json'))) return undefined;
-  const { manifests: listed } = index.parse(JSON.parse(await readFile(join(layout, 'index.json'), 'utf8')));
-  const found = listed.find(({ annotations }) => annotations[refName] === name);
-  if (found === undefined) return undefined;
-  const read = ({ digest }: z.infer<typeof descriptor>) => readFile(join(layout, 'blobs', ...digest.split(':')));
-  const { config, layers } = imageManifest.parse(JSON.parse((await read(found)).toString()));
-  const blobs = await Promise.all([config, ...layers].map(async (blob) => store(await read(blob))));
-  return { kind: 'image', name, arch: 'amd64', ...(await store(await read(found))), blobs };
-}
 
 export const flannelStandIn: Recipe = { name: 'flannel-cni', version: '1', main: 'flannel-cni.go', programs: { flannel: '.' } };
 

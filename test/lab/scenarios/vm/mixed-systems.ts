@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { onNode } from '../../lab.ts';
 import type { NodeImage } from '../../topology.ts';
 import { expectSuccess, prepareLab } from '../deploy.ts';
-import { changesBetween, readFullFootprints, type Footprint } from '../footprint.ts';
+import { changesBetween, readFullFootprints, withoutBootState } from '../footprint.ts';
 import { waitForHealthyStatus } from '../health/status.ts';
 import type { Scenario } from '../stage.ts';
 import { verifyClusterExternally } from '../verify-cluster.ts';
@@ -19,12 +19,6 @@ const vms = ['w1', 'w2'];
 
 /** Empty directories that the kubelet has made for pods' mounts, and firewalld's own copies of the zones that were changed. */
 const knownLeftovers = /\+ (\/etc\/ssl(\/certs)?|\/lib\/modules) d |\+ .*\/etc\/firewalld\/zones\/\w+\.xml/;
-
-/** A later boot has other units and random kernel settings, and loaded modules add settings of their own. */
-const withoutBootState = (footprints: ReadonlyMap<string, Footprint>): Map<string, Footprint> =>
-  new Map(
-    [...footprints].map(([node, parts]) => [node, new Map([...parts].filter(([name]) => name !== 'units' && name !== 'kernel'))]),
-  );
 
 export const mixedSystems: Scenario = {
   name: 'mixed-systems',
