@@ -30,6 +30,9 @@ export interface Operator {
   readonly with: (other: { bundle?: string; secrets?: string; workspace?: string; flags?: readonly string[] }) => Operator;
 }
 
+/** For emulated workers: Barque measures a host's speed only where it runs kubectl. */
+export const emulatedHostFlags = ['--timeout-factor', '5'] as const;
+
 /** A new operator with a new workspace, for a spec and the lab's bundle of a version. */
 export async function newOperator(stage: Stage, version: string, spec: Spec, arches?: readonly Arch[]): Promise<Operator> {
   const { lab, signal } = stage;

@@ -9,6 +9,7 @@ import { commitHere } from '../../commits.ts';
 import { onNode } from '../../lab.ts';
 import { expectSuccess, prepareLab } from '../deploy.ts';
 import { waitForHealthyStatus } from '../health/status.ts';
+import { emulatedHostFlags } from '../operator.ts';
 import { buildPatches, debianKeys, summarize } from '../patch.ts';
 import type { Scenario, Stage } from '../stage.ts';
 import { type Cluster, verifyClusterExternally } from '../verify-cluster.ts';
@@ -26,8 +27,7 @@ ls /sys/class/net | grep -E '^(cni|flannel|veth)'; cat /proc/[0-9]*/comm 2>/dev/
 /** Each operation with its checks. */
 function operationsOn(stage: Stage, cluster: Cluster, system: string): Record<CloudOperation, () => Promise<void>> {
   const { lab, step, say, signal } = stage;
-  // Barque measures a host's speed only where it runs kubectl
-  const operator = cluster.operator.with({ flags: ['--timeout-factor', '5'] });
+  const operator = cluster.operator.with({ flags: emulatedHostFlags });
   const on = async (command: string) => (await onNode(lab, host, command, { signal })).trim();
   const barque = (...args: string[]) => step(`barque ${args[0] ?? ''}`, () => expectSuccess(operator.operate(args).ended));
   const checkHealthy = () => step('status is healthy', () => waitForHealthyStatus(stage, operator, 300));

@@ -4,6 +4,7 @@ import type { NodeImage } from '../../topology.ts';
 import { expectSuccess, prepareLab } from '../deploy.ts';
 import { changesBetween, readFullFootprints, withoutBootState } from '../footprint.ts';
 import { waitForHealthyStatus } from '../health/status.ts';
+import { emulatedHostFlags } from '../operator.ts';
 import type { Scenario } from '../stage.ts';
 import { verifyClusterExternally } from '../verify-cluster.ts';
 
@@ -31,8 +32,7 @@ export const mixedSystems: Scenario = {
     const names = Object.keys(systems);
     const images = Object.fromEntries(Object.entries(systems).map(([name, [image]]) => [name, image]));
     const cluster = await prepareLab(stage, { masters: 1, workers: 2, images });
-    // firewall-cmd takes 4 s on an emulated processor, and Barque measures a host's speed only where it runs kubectl
-    const operator = cluster.operator.with({ flags: ['--timeout-factor', '5'] });
+    const operator = cluster.operator.with({ flags: emulatedHostFlags });
     const onAll = (hosts: readonly string[], command: string) =>
       Promise.all(hosts.map((name) => onNode(lab, name, command, { signal })));
     const swapDevices = () => onAll(vms, 'sed 1d /proc/swaps | cut -d" " -f1');

@@ -13,6 +13,7 @@ import { waitForHealthyStatus } from '../health/status.ts';
 import { getObjects, isReady, kubectlOutside } from '../kubectl.ts';
 import type { Scenario } from '../stage.ts';
 import { copyImage, lacksImage } from '../supplied-images.ts';
+import { emulatedHostFlags } from '../operator.ts';
 import { until } from '../until.ts';
 
 const image = selectPublishedImages(addOn.images)[0]?.name ?? '';
@@ -72,7 +73,7 @@ export const nfs: Scenario = {
       ...parts,
       (await copyImage(image, blobs)) ?? assert.fail(`the layout lacks ${image}`),
     ]);
-    const operator = cluster.operator.with({ bundle });
+    const operator = cluster.operator.with({ bundle, flags: emulatedHostFlags });
     const applications = [{ kind: 'nfs', export: `${server.address}:${server.directory}` } as const];
     await operator.writeSpec({ ...labSpec(cluster.nodes), applications });
 
