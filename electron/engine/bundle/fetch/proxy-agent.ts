@@ -1,15 +1,36 @@
-import type { Agent } from 'node:http';
+import type { Agent, ClientRequest } from 'node:http';
+import { TLSSocket } from 'node:tls';
 import { unescape } from 'node:querystring';
 import { HttpProxyAgent } from 'http-proxy-agent';
 import { HttpsProxyAgent } from 'https-proxy-agent';
 import { SocksProxyAgent } from 'socks-proxy-agent';
 
+interface ConnectOptions {
+  readonly signal: AbortSignal;
+  readonly autoSelectFamilyAttemptTimeout: number;
+}
+
 /** The agent for one request through a proxy. @param options for the connection to the proxy */
-export function proxyAgent(
+export function proxyAgent(proxy: URL, url: URL, options: ConnectOptions): Agent {
+  const agent = agentFor(proxy, url, options);
+  const connect = agent.connect.bind(agent);
+  agent.connect = async (request: ClientRequest, target: Parameters<typeof connect>[1]) => {
+    const socket = await connect(request, target);
+    // Node.js 26.15 hangs up on a connected socket that has unread data, even if that is a fast server's part of the TLS handshake
+    if (socket instanceof TLSSocket && !socket.connecting) {
+      Object.assign(socket, { connecting: true });
+      request.prependOnceListener('socket', () => Object.assign(socket, { connecting: false }));
+    }
+    return socket;
+  };
+  return agent;
+}
+
+function agentFor(
   proxy: URL,
   url: URL,
-  options: { readonly signal: AbortSignal; readonly autoSelectFamilyAttemptTimeout: number },
-): Agent {
+  options: ConnectOptions,
+): HttpsProxyAgent<string> | HttpProxyAgent<string> | SocksProxyAgent {
   const address = new URL(proxy);
   // a `%` is often typed as it is
   for (const part of ['username', 'password'] as const) address[part] = encodeURIComponent(unescape(proxy[part]));

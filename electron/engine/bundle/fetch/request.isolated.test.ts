@@ -3,6 +3,7 @@ import { createServer as createHttpServer, type RequestListener } from 'node:htt
 import { createServer as createHttpsServer } from 'node:https';
 import { connect, createServer, type Server, Socket } from 'node:net';
 import { text } from 'node:stream/consumers';
+import { TLSSocket } from 'node:tls';
 import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { createAuthority } from '../../secrets/pki/authority.ts';
 import { DAY, validFor } from '../../secrets/pki/certificate.ts';
@@ -65,6 +66,16 @@ describe.each([
     expect(await getVia(address, 'https://files.invalid/a?b')).toBe('GET /a?b files.invalid');
     expect(await getVia(address, 'https://files.invalid:8443/a')).toBe('GET /a files.invalid:8443');
     expect(tunnels).toEqual(['files.invalid:443', 'files.invalid:8443']);
+  });
+
+  it('keeps a tunnel whose server has answered the handshake before the request gets the socket', async () => {
+    trustAnyCertificate();
+    // no server in this process can answer that early
+    const handles: object = Reflect.getPrototypeOf(Reflect.get(new TLSSocket(new Socket()), '_handle')) ?? {};
+    const original: unknown = Reflect.get(handles, 'hasPendingRead');
+    Object.assign(handles, { hasPendingRead: () => true });
+    onTestFinished(() => void Object.assign(handles, { hasPendingRead: original }));
+    expect(await getVia((await start()).address, 'https://files.invalid/a')).toBe('GET /a files.invalid');
   });
 
   it('forwards plain HTTP requests', async () => {
