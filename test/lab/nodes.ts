@@ -52,7 +52,7 @@ export const isRunning = (lab: Lab, name: string): Promise<boolean> => driverFor
 
 /** @param base the file system that nodes share, or a cloud image */
 async function createNode(lab: Lab, node: LabNode, base: string, without: readonly Trait[]): Promise<void> {
-  if (node.image === 'vm-cloud') return await cloud.createNode(lab, node, base);
+  if (node.image === 'vm-cloud') return cloud.createNode(lab, node, base);
   await writeNodeFiles(lab, node, { ...(await siteFiles(base, without)), ...networkFiles(node, without) });
   await (isVm(node) ? vm : container).createNode(lab, node, base);
 }

@@ -10,11 +10,15 @@ interface ConnectOptions {
   readonly autoSelectFamilyAttemptTimeout: number;
 }
 
+interface ConnectingAgent extends Agent {
+  connect(request: ClientRequest, target: object): Promise<unknown>;
+}
+
 /** The agent for one request through a proxy. @param options for the connection to the proxy */
 export function proxyAgent(proxy: URL, url: URL, options: ConnectOptions): Agent {
   const agent = agentFor(proxy, url, options);
   const connect = agent.connect.bind(agent);
-  agent.connect = async (request: ClientRequest, target: Parameters<typeof connect>[1]) => {
+  agent.connect = async (request, target) => {
     const socket = await connect(request, target);
     // Node.js 26.15 hangs up on a connected socket that has unread data, even if that is a fast server's part of the TLS handshake
     if (socket instanceof TLSSocket && !socket.connecting) {
@@ -26,11 +30,7 @@ export function proxyAgent(proxy: URL, url: URL, options: ConnectOptions): Agent
   return agent;
 }
 
-function agentFor(
-  proxy: URL,
-  url: URL,
-  options: ConnectOptions,
-): HttpsProxyAgent<string> | HttpProxyAgent<string> | SocksProxyAgent {
+function agentFor(proxy: URL, url: URL, options: ConnectOptions): ConnectingAgent {
   const address = new URL(proxy);
   // a `%` is often typed as it is
   for (const part of ['username', 'password'] as const) address[part] = encodeURIComponent(unescape(proxy[part]));

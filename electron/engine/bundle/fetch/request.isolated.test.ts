@@ -71,7 +71,8 @@ describe.each([
   it('keeps a tunnel whose server has answered the handshake before the request gets the socket', async () => {
     trustAnyCertificate();
     // no server in this process can answer that early
-    const handles: object = Reflect.getPrototypeOf(Reflect.get(new TLSSocket(new Socket()), '_handle')) ?? {};
+    const handle: unknown = Reflect.get(new TLSSocket(new Socket()), '_handle');
+    const handles = (handle instanceof Object && Reflect.getPrototypeOf(handle)) || expect.unreachable();
     const original: unknown = Reflect.get(handles, 'hasPendingRead');
     Object.assign(handles, { hasPendingRead: () => true });
     onTestFinished(() => void Object.assign(handles, { hasPendingRead: original }));

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { existsSync } from 'node:fs';
-import { readdir, readFile } from 'node:fs/promises';
+import { readdir } from 'node:fs/promises';
 import { basename, join, relative } from 'node:path';
 import { repositoryOf } from '../../../../shared/bundle/find.ts';
 import { findChoice, networkChoices } from '../../../../shared/components/chosen.ts';

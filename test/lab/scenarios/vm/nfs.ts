@@ -84,7 +84,9 @@ async function checkSharedVolume(stage: Stage, operator: Operator, version: stri
     for (const pod of clients) await inPod(pod, `echo from ${pod} >/data/${pod}`);
     assert.deepEqual([await inPod('w1', 'cat /data/w2'), await inPod('w2', 'cat /data/w1')], ['from w2\n', 'from w1\n']);
   });
-  await check('status is healthy', async () => void (await waitForHealthyStatus(stage, operator, 120)));
+  await check('status is healthy', async () => {
+    await waitForHealthyStatus(stage, operator, 120);
+  });
   await check('the server keeps the files of a deleted claim', async () => {
     await kubectl(['delete', 'pods,persistentvolumeclaims', '--all', '--wait=false']);
     const readArchive = () => onServer(stage, `cat ${server.directory}/archived-default-shared-*/w?`);
