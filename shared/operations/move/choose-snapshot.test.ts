@@ -13,7 +13,7 @@ const result = (log: string, { revision = 1200, uid = seen.uid, clusterId = '172
 
 function choose(results: readonly string[], kept: readonly string[] = []) {
   const data = masters.flatMap((host, index) => parseRecoveredMember(host, results[index] ?? '', masters) ?? []);
-  const choice = chooseSnapshot({ masters, data, seen, kept, keepPath: '/keep' });
+  const choice = chooseSnapshot({ etcdHosts: masters, data, seen, kept, keepPath: '/keep' });
   return 'source' in choice ? choice.source : choice.refused.code;
 }
 
@@ -68,8 +68,8 @@ test('shows when each lineage was last written, if its lease tells', () => {
   const withLease = (text: string, hex: string) => text.replace('{"header"', `lease ${hex}\n$&`);
   const results = [withLease(forced, lease), withLease(result('4 100'), ''), withLease(result('4 101'), lease.slice(0, 99))];
   const data = masters.flatMap((host, index) => parseRecoveredMember(host, results[index] ?? '', masters) ?? []);
-  expect(chooseSnapshot({ masters, data, seen, kept: [], keepPath: '/keep' })).toHaveProperty('refused.params.lineages', [
-    'm1: revision 5000, kube-system uid-1, last write 2027-01-01T00:15:47Z',
-    'm2, m3: revision 1200, kube-system uid-1',
-  ]);
+  expect(chooseSnapshot({ etcdHosts: masters, data, seen, kept: [], keepPath: '/keep' })).toHaveProperty(
+    'refused.params.lineages',
+    ['m1: revision 5000, kube-system uid-1, last write 2027-01-01T00:15:47Z', 'm2, m3: revision 1200, kube-system uid-1'],
+  );
 });

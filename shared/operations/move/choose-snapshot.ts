@@ -12,11 +12,11 @@ import type { SnapshotCandidates, SnapshotChoice } from '../restore/recover-etcd
 
 /** Chooses the newest log of a majority of the recorded lineage, or of the lineage that the operator has marked. */
 export function chooseSnapshot(candidates: SnapshotCandidates): SnapshotChoice {
-  const { masters, skipped = [], data, seen, kept, keepPath: path } = candidates;
+  const { etcdHosts, skipped = [], data, seen, kept, keepPath: path } = candidates;
   const lineages = listLineages(data);
   const accept = (lineage: Lineage) => ({
     source: lineage.newest.host,
-    lines: masters.map((host) => `${host}: ${describeMember(host, data, lineage)}`),
+    lines: etcdHosts.map((host) => `${host}: ${describeMember(host, data, lineage)}`),
   });
   const [marked, ...alsoMarked] = lineages.filter(({ hosts }) => hosts.some((host) => kept.includes(host)));
   if (marked && alsoMarked.length === 0) return accept(marked);
@@ -25,12 +25,16 @@ export function chooseSnapshot(candidates: SnapshotCandidates): SnapshotChoice {
 
   const [only, ...others] = lineages;
   if (only === undefined || (others.length === 0 && !hasMajority(only))) {
-    const hosts = [...masters, ...skipped].filter((host) => only?.hosts.includes(host) !== true);
+    const hosts = [...etcdHosts, ...skipped].filter((host) => only?.hosts.includes(host) !== true);
     return {
-      refused: problem('move.no-majority', { hosts, masters: only ? countVoters(only) : masters.length, ...(only && { path }) }),
+      refused: problem('move.no-majority', {
+        hosts,
+        masters: only ? countVoters(only) : etcdHosts.length,
+        ...(only && { path }),
+      }),
     };
   }
-  const unreadable = [...masters, ...skipped].filter((host) => !data.some((one) => one.host === host));
+  const unreadable = [...etcdHosts, ...skipped].filter((host) => !data.some((one) => one.host === host));
   return { refused: problem('move.etcd-undecided', { ...describeLineages(lineages, seen), unreadable, path }) };
 }
 

@@ -14,22 +14,22 @@ import type { MoveRequest } from './request.ts';
 import { changesNodeAddress, listUnmovedNodes, locationOf } from './targets.ts';
 import { etcdNodes, isControlPlane, onlyControlPlane } from '../../spec/roles.ts';
 
-/** What the masters' data directories show. */
+/** What the etcd hosts' data directories show. */
 export interface EtcdState {
-  /** The masters that etcd runs on after the move. The others are left behind. */
+  /** The etcd hosts that etcd runs on after the move. The others are left behind. */
   readonly members: readonly SiteNode[];
-  /** Whether the members are restored. They only restart if no master's address changes, and each is there and has data. */
+  /** Whether the members are restored. They only restart if no etcd host's address changes, and each is there and has data. */
   readonly isRebuilt: boolean;
-  /** The masters that do not have their new data yet. */
+  /** The etcd hosts that do not have their new data yet. */
   readonly pending: readonly SiteNode[];
-  /** Where a pending master's present data is kept. */
+  /** Where a pending etcd host's present data is kept. */
   readonly asidePath: (node: SiteNode) => string;
   /** The size of the largest database, in bytes. */
   readonly size: number;
   readonly refused: readonly Problem[];
 }
 
-/** Whether these are addresses of masters, in the masters' order. Two masters that swap theirs are in another order. */
+/** Whether these are addresses of etcd hosts, in the etcd hosts' order. Two etcd hosts that swap theirs are in another order. */
 const areMastersIn = ({ spec }: Site, peers: readonly string[]): boolean =>
   onlyControlPlane(spec)
     .nodes.map((node) => locationOf(node).nodeAddress)
@@ -51,7 +51,7 @@ const etcdQueries = (node: SiteNode, requestedAt: string) => {
   };
 };
 
-/** The request time of an unfinished move of masters other than this one. A move records it as that of its certificates. */
+/** The request time of an unfinished move of etcd hosts other than this one. A move records it as that of its certificates. */
 function findOtherMove(record: ClusterRecord, { requestedAt }: MoveRequest): string | undefined {
   const { renewedAt } = record;
   const isUnfinished = listUnmovedNodes(record).some(isControlPlane);
@@ -66,7 +66,7 @@ export function listEtcdQueries(node: SiteNode, record: ClusterRecord, request: 
   return [...Object.values(etcdQueries(node, request.requestedAt)), ...(other ? [other.sizes, other.previous] : [])];
 }
 
-/** Whether a master has an etcd database. */
+/** Whether an etcd host has an etcd database. */
 export const hasEtcdData = (node: SiteNode, requestedAt: string, answerTo: QueryResultLookup): boolean =>
   listDatabases(node, requestedAt, answerTo).some(([, , path]) => path === databaseIn(`${node.storage.etcd}/member`));
 
@@ -74,14 +74,14 @@ const listDatabases = (node: SiteNode, requestedAt: string, answerTo: QueryResul
   ...answerTo(etcdQueries(node, requestedAt).sizes).output.matchAll(/^([1-9]\d{0,11}) (.*)$/gm),
 ];
 
-/** How far the move with this request time has come with a master's data. */
+/** How far the move with this request time has come with an etcd host's data. */
 function inspectMember(site: Site, node: SiteNode, requestedAt: string, answerTo: QueryResultLookup) {
   const queries = etcdQueries(node, requestedAt);
   const succeeds = (name: keyof typeof queries) => answerTo(queries[name]).status === 0;
   const listing = answerTo(queries.files).output;
   const restoredAt = parseRestoreTime(listing);
   const peers = restoredAt === undefined ? undefined : parseRestoredPeers(listing, restoredAt);
-  // a master that had no data has nothing set aside
+  // an etcd host that had no data has nothing set aside
   const isRestoredSince =
     restoredAt !== undefined && parseBackupTime(restoredAt) >= parseBackupTime(requestedAt) && areMastersIn(site, peers ?? []);
   return {
@@ -97,7 +97,7 @@ type FoundMember = ReturnType<typeof inspectMember>;
 
 /**
  * The members of the new etcd, if it may have started: a majority of them is here, and each of these has its data. From then on
- * it may have writes that no snapshot has, so it is never restored again, whichever master goes or returns.
+ * it may have writes that no snapshot has, so it is never restored again, whichever etcd host goes or returns.
  */
 function findRestoredEtcd(found: readonly FoundMember[]): FoundMember[] | undefined {
   return found
@@ -117,8 +117,8 @@ function needsOldAddresses(
   requestedAt: string,
   answerTo: QueryResultLookup,
 ): boolean {
-  const masters = etcdNodes(site).filter((node) => !isLeftBehind(record, node));
-  const found = masters.map((node) => inspectMember(site, node, requestedAt, answerTo));
+  const etcdHosts = etcdNodes(site).filter((node) => !isLeftBehind(record, node));
+  const found = etcdHosts.map((node) => inspectMember(site, node, requestedAt, answerTo));
   const recorded = (node: SiteNode) => hosts.find(({ name }) => name === node.name)?.from.nodeAddress ?? node.nodeAddress;
   const rebuilds = found.some(
     ({ node, succeeds }) => succeeds('previous') || hasOldEtcdAddress(site, node, recorded(node), answerTo),
@@ -127,20 +127,20 @@ function needsOldAddresses(
 }
 
 export function inspectEtcd(site: Site, record: ClusterRecord, request: MoveRequest, answerTo: QueryResultLookup): EtcdState {
-  const masters = etcdNodes(site);
+  const etcdHosts = etcdNodes(site);
   const { requestedAt } = request;
-  const reached = masters.map((node) => inspectMember(site, node, requestedAt, answerTo));
-  // an earlier attempt may have removed the member of a master that it left behind
+  const reached = etcdHosts.map((node) => inspectMember(site, node, requestedAt, answerTo));
+  // an earlier attempt may have removed the member of an etcd host that it left behind
   const restored = findRestoredEtcd(reached.filter(({ node }) => !isLeftBehind(record, node)));
   const found = restored ?? reached;
   const members = found.map(({ node }) => node);
   const absent = etcdNodes({ nodes: site.unreachable }).map(({ name }) => name);
-  const isMaster = (name: string) => masters.some((master) => master.name === name);
+  const isMember = (name: string) => etcdHosts.some((one) => one.name === name);
   const hasBegun = found.some(({ succeeds }) => succeeds('previous'));
   const isRebuilt =
     hasBegun ||
     absent.length > 0 ||
-    request.hosts.some((host) => isMaster(host.name) && changesNodeAddress(host)) ||
+    request.hosts.some((host) => isMember(host.name) && changesNodeAddress(host)) ||
     members.some((node) => !hasEtcdData(node, requestedAt, answerTo));
   // members that were restored with other peers would wait for these, and may have another snapshot
   const peers = members.map(({ nodeAddress }) => nodeAddress).join();
@@ -158,7 +158,7 @@ export function inspectEtcd(site: Site, record: ClusterRecord, request: MoveRequ
     ...pending.flatMap(({ node, succeeds }) => [
       ...(succeeds('etcdutl') ? [] : [problem('restore.no-etcdutl', { path: node.layout.etcdutl }, { host: node.name })]),
       ...(succeeds('namespace') ? [] : [problem('move.unsupported', { reason: 'no-namespace' }, { host: node.name })]),
-      ...checkRecoverySpace(node, masters.length + absent.length, size),
+      ...checkRecoverySpace(node, etcdHosts.length + absent.length, size),
     ]),
   ];
   // the data from before the move keeps its place

@@ -16,7 +16,7 @@ import {
 } from './survivors.ts';
 import { etcdNodes } from '../../spec/roles.ts';
 
-/** Whether a master can run a copy of its member in a private network. */
+/** Whether an etcd host can run a copy of its member in a private network. */
 export const isolationQuery = ({ name }: SiteNode): HostQuery => ({ host: name, argv: [...isolated, 'true'] });
 
 /** Whether the restore that is unfinished had no backup. Undefined if none is unfinished. */
@@ -25,7 +25,7 @@ export function isSurvivorRestoreOpen({ record }: ObservedCluster): boolean | un
   return run && run.request['backup'] === undefined;
 }
 
-/** Plans where the data comes from if no backup is named: the whole log of the newest master that is left. */
+/** Plans where the data comes from if no backup is named: the whole log of the newest etcd host that is left. */
 export function fromSurvivors(
   cluster: ObservedCluster,
   { requestedAt, members, pending, excluded, hasReplacedData }: Participants,
@@ -35,7 +35,7 @@ export function fromSurvivors(
   const isOpen = isSurvivorRestoreOpen(cluster);
   const isResumed = isOpen === true;
   const latest = backups.at(-1)?.name ?? '';
-  // some master already has that backup's data, whose raised revision would pass for the newest
+  // some etcd host already has that backup's data, whose raised revision would pass for the newest
   if (isOpen === false && hasReplacedData) return { refused: [problem('restore.backup-begun', {})] };
   const serving = listMastersWithQuorum(cluster);
   if (serving.length > 0 && !isResumed) return { refused: [problem('restore.has-quorum', { hosts: serving, latest })] };

@@ -6,13 +6,13 @@ import { type Backup, snapshotTimeoutSeconds, parseBackupTime, timeOfBackup } fr
 
 // See: https://etcd.io/docs/v3.6/op-guide/recovery/
 
-/** A master as its etcd peers know it. */
+/** An etcd host as its etcd peers know it. */
 export type Member = Pick<NodeIdentity, 'name' | 'hostname' | 'nodeAddress'>;
 
 /** An etcd member to restore, with the settings that all restored members share. */
 export interface MemberRestore {
   readonly node: SiteNode;
-  /** All members that are restored, in the same order on every master. */
+  /** All members that are restored, in the same order on every etcd host. */
   readonly members: readonly Member[];
   /** The cluster's uid. */
   readonly cluster: string;

@@ -14,18 +14,18 @@ export interface Participants {
   readonly pending: readonly SiteNode[];
   /** The names of the recorded members that are left out. */
   readonly excluded: readonly string[];
-  /** Whether the latest restore that was started has set a master's data aside. */
+  /** Whether the latest restore that was started has set an etcd host's data aside. */
   readonly hasReplacedData: boolean;
 }
 
 /** The data that all members get. */
 export interface RestoredData {
-  /** The path of the snapshot on a master, and its size in bytes. */
+  /** The path of the snapshot on an etcd host, and its size in bytes. */
   readonly snapshot: string;
   readonly size: number;
   /** Set if the snapshot is sent from the workspace. */
   readonly digest?: string;
-  /** Set if each master saves a snapshot of its stopped member, and then gets a copy of the newest. */
+  /** Set if each etcd host saves a snapshot of its stopped member, and then gets a copy of the newest. */
   readonly recovery?: { readonly save: (node: SiteNode) => Resource; readonly copy: Resource };
   /** The amount that is added to the snapshot's revision. */
   readonly revisionBump: bigint;

@@ -14,7 +14,7 @@ import { readStoredInteger } from '../../model/text/protobuf.ts';
 import type { CommandResource } from '../../plan/resources/command.ts';
 import { type Problem, problem } from '../../problems/problem.ts';
 
-/** The files of one recovery on a master. The directory has the name under which a released move left it. */
+/** The files of one recovery on an etcd host. The directory has the name under which a released move left it. */
 export function recoveryPaths(requestedAt: string) {
   const directory = `${barqueFiles.snapshots}/move-${requestedAt}`;
   return {
@@ -22,7 +22,7 @@ export function recoveryPaths(requestedAt: string) {
     snapshot: `${directory}/snapshot.db`,
     result: `${directory}/result`,
     newest: `${directory}/newest.db`,
-    /** Created by the operator, to choose this master's lineage. */
+    /** Created by the operator, to choose this etcd host's lineage. */
     keep: `${directory}/keep`,
   };
 }
@@ -42,7 +42,7 @@ export const countStandIns = (members: number): number => Math.floor(members / 2
  * of kube-system, the controller manager's lease and the member list, or the reason for a failure: a minority of damaged members
  * must not prevent the move.
  *
- * After a restore that left masters out, the copy has fewer peers than there are masters. etcdctl 3.5 cannot list them without a
+ * After a restore that left etcd hosts out, the copy has fewer peers than there are etcd hosts. etcdctl 3.5 cannot list them without a
  * quorum, but a stand-in that is given the wrong ones names the right ones as it exits. That also finds the one address that an
  * unfinished rolling move may or may not have changed; if it is the copy's own, the copy starts again there.
  *
@@ -199,7 +199,7 @@ export function recoverMemberCommand(recovery: MemberRecovery): CommandResource 
 const memberList = z.object({ header: z.object({ cluster_id: uint64Text }) });
 
 /**
- * Parses a master's `result`; undefined if its recovery has failed.
+ * Parses an etcd host's `result`; undefined if its recovery has failed.
  * @param masters the names of all masters, which release 0.4.0 took for the members
  */
 export function parseRecoveredMember(host: string, result: string, masters: readonly string[]): MemberData | undefined {
@@ -232,7 +232,7 @@ function parseLastWrite(result: string): Date | undefined {
 /** Room for the write-ahead log of an etcd member, in bytes. */
 const logBytes = 384 * 1024 * 1024;
 
-/** A master holds a copy of its member, the stand-ins and a snapshot at once; then the new data beside the old. */
+/** An etcd host holds a copy of its member, the stand-ins and a snapshot at once; then the new data beside the old. */
 export function checkRecoverySpace({ name, storage, facts }: SiteNode, members: number, size: number): Problem[] {
   const needs = [
     { mount: findMount(barqueFiles.snapshots, facts.mounts), needed: (1 + countStandIns(members)) * (size + logBytes) + size },
@@ -247,17 +247,17 @@ export function checkRecoverySpace({ name, storage, facts }: SiteNode, members: 
     .slice(0, 1);
 }
 
-/** The master whose snapshot all members are restored from, with a line about each master's data. */
+/** The etcd host whose snapshot all members are restored from, with a line about each etcd host's data. */
 export type SnapshotChoice = { readonly source: string; readonly lines: readonly string[] } | { readonly refused: Problem };
 
 export interface SnapshotCandidates {
-  readonly masters: readonly string[];
-  /** The masters that the run goes on without. */
+  readonly etcdHosts: readonly string[];
+  /** The etcd hosts that the run goes on without. */
   readonly skipped?: readonly string[];
-  /** Of the masters whose recovery has succeeded. */
+  /** Of the etcd hosts whose recovery has succeeded. */
   readonly data: readonly MemberData[];
   readonly seen: ClusterRecord['seen'];
-  /** The masters on which the operator has created the file `keepPath`. */
+  /** The etcd hosts on which the operator has created the file `keepPath`. */
   readonly kept: readonly string[];
   readonly keepPath: string;
 }

@@ -1,4 +1,4 @@
-// A restore without a backup: etcd has lost its quorum, and starts anew from the data of the masters that are left.
+// A restore without a backup: etcd has lost its quorum, and starts anew from the data of the etcd hosts that are left.
 // See docs/operations/backup-and-restore.md.
 import {
   describeLineages,
@@ -34,17 +34,17 @@ const listRunningMembers = ({ observed, record }: ObservedCluster) =>
     return etcd && !isFormerData({ uid, revision: BigInt(etcd.revision) }, record.seen) ? [{ host, ...etcd }] : [];
   });
 
-/** The masters on which the cluster's etcd has a quorum. */
+/** The etcd hosts on which the cluster's etcd has a quorum. */
 export const listMastersWithQuorum = (cluster: ObservedCluster): string[] =>
   listRunningMembers(cluster).flatMap(({ host, hasLeader }) => (hasLeader ? [host] : []));
 
-/** Prints the size of a master's database. */
+/** Prints the size of an etcd host's database. */
 export const databaseSizeQuery = ({ name, storage }: SiteNode): HostQuery => ({
   host: name,
   argv: ['stat', '-L', '-c', '%s %n', `${storage.etcd}/member/snap/db`],
 });
 
-/** A master that may have the cluster's data. */
+/** An etcd host that may have the cluster's data. */
 export interface Survivor {
   readonly node: SiteNode;
   /** Of its database, in bytes. */
@@ -89,13 +89,13 @@ export function checkNoNewerBackup(revision: bigint, { seen, backups }: KnownDat
 
 /**
  * Chooses the survivor with the newest Raft log. Unlike a move, it needs no majority.
- * @param data of the masters whose recovery has succeeded
+ * @param data of the etcd hosts whose recovery has succeeded
  */
-export function chooseSurvivor(masters: readonly string[], data: readonly MemberData[], known: KnownData): SnapshotChoice {
+export function chooseSurvivor(etcdHosts: readonly string[], data: readonly MemberData[], known: KnownData): SnapshotChoice {
   const lineages = listLineages(data).filter(({ newest }) => !isFormerData(newest, known.seen));
   const [only] = lineages;
   if (only === undefined)
-    return { refused: problem('restore.no-survivor', { masters, latest: known.backups.at(-1)?.name ?? '' }) };
+    return { refused: problem('restore.no-survivor', { masters: etcdHosts, latest: known.backups.at(-1)?.name ?? '' }) };
   // members that lag behind a change of the member list look like two lineages, but have the ID of one cluster
   if (lineages.some(({ newest }) => newest.clusterId !== only.newest.clusterId))
     return { refused: problem('health.etcd-lineages', describeLineages(lineages, known.seen)) };
@@ -108,7 +108,7 @@ export function chooseSurvivor(masters: readonly string[], data: readonly Member
       ? `term ${log.term}, index ${log.index}, revision ${revision}${host === newest.host ? ' (newest)' : ''}`
       : 'unreadable';
   };
-  return { source: newest.host, lines: masters.map((host) => `${host}: ${describe(host)}`) };
+  return { source: newest.host, lines: etcdHosts.map((host) => `${host}: ${describe(host)}`) };
 }
 
 /** Says that a backup discards what the survivors of a lost quorum have, unless they are known to have nothing newer. */

@@ -27,18 +27,18 @@ export const copyNewestSnapshot =
   async ({ path, masters }, { node, signal, emit }) => {
     const { directory, snapshot, result, keep } = recoveryPaths(requestedAt);
     const members = masters.flatMap((name) => nodes.get(name) ?? []);
-    const allMasters = recorded.flatMap(({ name, etcd }) => (etcd ? [name] : []));
+    const recordedEtcdHosts = recorded.flatMap(({ name, etcd }) => (etcd ? [name] : []));
     const readResult = async (member: Node) => {
       const [content, [marker]] = await member.request([read(result, maxResultBytes), statPaths([keep])], signal);
       const text = content?.toString('utf8') ?? '';
-      return { member, text, data: parseRecoveredMember(member.host, text, allMasters), isKept: marker?.type === 'file' };
+      return { member, text, data: parseRecoveredMember(member.host, text, recordedEtcdHosts), isKept: marker?.type === 'file' };
     };
     const results = await Promise.all(members.map(readResult));
     const choice = choose({
-      masters,
+      etcdHosts: masters,
       seen,
       keepPath: keep,
-      skipped: allMasters.filter((name) => !masters.includes(name)),
+      skipped: recordedEtcdHosts.filter((name) => !masters.includes(name)),
       data: results.flatMap(({ data }) => data ?? []),
       kept: results.filter(({ isKept }) => isKept).map(({ member }) => member.host),
     });

@@ -23,8 +23,8 @@ export const prepareRestore: Prepare<RestoreRequest> = async (request, context, 
   const { workspace, fleet, recordTransition } = deployment;
   const { requestedAt, excluded } = intent;
   const known = { seen: recordTransition.atBegin.seen, backups: await listBackups(workspace) };
-  const copy = copyNewestSnapshot(fleet, requestedAt, recordTransition.atBegin, ({ masters, data }) =>
-    chooseSurvivor(masters, data, known),
+  const copy = copyNewestSnapshot(fleet, requestedAt, recordTransition.atBegin, ({ etcdHosts, data }) =>
+    chooseSurvivor(etcdHosts, data, known),
   );
   // a minority that returns is rebuilt by a repair, and need not be replaced
   const mustReplace = 2 * excluded.length >= listReplicaHosts(recordTransition.atBegin).length;
