@@ -3,13 +3,10 @@ import type { ClusterSpec } from '../spec/cluster-spec.ts';
 import { yaml } from '../model/text/yaml.ts';
 import { minor, patchDirectory } from './kubeadm.ts';
 
-/**
- * A CPU request for kube-proxy. kubeadm gives it none, so on a busy node it gets almost no CPU time, and no Service works there.
- * kubeadm takes patches for its DaemonSet from 1.37 on.
- */
+/** kubeadm takes patches for kube-proxy's DaemonSet from 1.37 on. */
 export function kubeProxyPatches(spec: ClusterSpec): { readonly path: string; readonly content: string }[] {
   if (minor(spec) < 37) return [];
-  const containers = [{ name: 'kube-proxy', ...kubeProxyResources(spec) }];
+  const containers = [{ name: 'kube-proxy', ...kubeProxyFields(spec) }];
   return [
     {
       path: `${patchDirectory}/kubeproxydaemonset+strategic.yaml`,
@@ -18,6 +15,25 @@ export function kubeProxyPatches(spec: ClusterSpec): { readonly path: string; re
   ];
 }
 
-/** The fields that the patch adds to kube-proxy's container. */
-export const kubeProxyResources = (spec: ClusterSpec): JsonObject =>
-  minor(spec) < 37 ? {} : { resources: { requests: { cpu: '100m' } } };
+/** kubeadm gives it no CPU request, so on a busy node it gets almost no CPU time, and no Service works there. */
+const resources = { requests: { cpu: '100m' } };
+
+/**
+ * kube-proxy only listens, so it learns that the VIP has moved from its next ping. By default that is sent after 30 s, in which
+ * Services still lead to pods that a drain has evicted.
+ */
+const earlyPing = { name: 'HTTP2_READ_IDLE_TIMEOUT_SECONDS', value: '2' };
+
+interface OwnFields {
+  readonly resources?: object;
+  readonly env?: readonly { readonly name: string }[];
+}
+
+/** The fields that the patch adds to kube-proxy's container. @param own what the container has, and keeps */
+export const kubeProxyFields = (spec: ClusterSpec, own: OwnFields = {}): JsonObject =>
+  minor(spec) < 37
+    ? {}
+    : {
+        ...(Object.keys(own.resources ?? {}).length === 0 && { resources }),
+        ...(own.env?.some(({ name }) => name === earlyPing.name) !== true && { env: [earlyPing] }),
+      };

@@ -13,7 +13,7 @@ import type { CommandResource } from '../../plan/resources/command.ts';
 import { stepId } from '../../plan/step-draft.ts';
 import { rolledOut } from '../../plan/steps/health-checks.ts';
 import { type Problem, problem } from '../../problems/problem.ts';
-import { kubeProxyResources } from '../../templates/kube-proxy-patch.ts';
+import { kubeProxyFields } from '../../templates/kube-proxy-patch.ts';
 import { addOnSteps, reconfigureEndpoint, network } from '../planner/components.ts';
 import { listKubeadmAddOns } from '../../templates/add-ons.ts';
 import { rolloutTimeoutSeconds } from '../planner/reconfigure/reconfigure.ts';
@@ -47,6 +47,7 @@ const container = z.object({
   name: z.string(),
   image: z.string().regex(/^\w[\w.:/@-]{0,500}$/),
   resources: z.record(z.string(), z.unknown()).default({}),
+  env: z.array(z.object({ name: z.string() })).default([]),
 });
 const workload = z.object({ spec: z.object({ template: z.object({ spec: z.object({ containers: z.array(container) }) }) }) });
 
@@ -156,8 +157,7 @@ function setImage(name: SystemPod, image: string, extraFields: JsonObject = {}):
 
 function proxyStage({ spec, first: firstMaster }: Site, { image, current }: ImageChange): Stage {
   if (image === undefined) return { steps: [] };
-  const hasOwnResources = Object.keys(current?.resources ?? {}).length > 0;
-  const resources = [setImage('kube-proxy', image, hasOwnResources ? {} : kubeProxyResources(spec))];
+  const resources = [setImage('kube-proxy', image, kubeProxyFields(spec, current))];
   return { steps: [{ phase: 'add-ons', kind: kinds.upgradeAddOns, node: firstMaster, resources }] };
 }
 
