@@ -66,7 +66,7 @@ export const cloudImage: Scenario = {
   name: 'cloud-image',
   shows: 'a cloud image boots with its own boot loader and cloud-init, joins as a worker, and is rebooted, patched and reset',
   minutes: 120,
-  expectedSeconds: 900,
+  expectedSeconds: 1600,
   run: async (stage) => {
     const { lab, say, signal } = stage;
     const cluster = await prepareLab(stage, { masters: 1, workers: 2, images: { [host]: 'vm-cloud' }, cpus: 1 });

@@ -99,7 +99,7 @@ export const nfs: Scenario = {
   shows:
     'pods on two virtual machines share a volume on Linux’s NFS server; a missing client and an export that squashes root are named; a deleted claim’s files are kept',
   minutes: 60,
-  expectedSeconds: 1200,
+  expectedSeconds: 900,
   lacks: () => lacksImage(image),
   run: async (stage) => {
     const { step, check } = stage;
