@@ -6,7 +6,7 @@ import { minor, patchDirectory } from './kubeadm.ts';
 /** kubeadm takes patches for kube-proxy's DaemonSet from 1.37 on. */
 export function kubeProxyPatches(spec: ClusterSpec): { readonly path: string; readonly content: string }[] {
   if (minor(spec) < 37) return [];
-  const containers = [{ name: 'kube-proxy', ...kubeProxyFields(spec) }];
+  const containers = [{ name: 'kube-proxy', ...kubeProxyResources(spec), env: [earlyPing] }];
   return [
     {
       path: `${patchDirectory}/kubeproxydaemonset+strategic.yaml`,
@@ -16,24 +16,11 @@ export function kubeProxyPatches(spec: ClusterSpec): { readonly path: string; re
 }
 
 /** kubeadm gives it no CPU request, so on a busy node it gets almost no CPU time, and no Service works there. */
-const resources = { requests: { cpu: '100m' } };
+export const kubeProxyResources = (spec: ClusterSpec): JsonObject =>
+  minor(spec) < 37 ? {} : { resources: { requests: { cpu: '100m' } } };
 
 /**
  * kube-proxy only listens, so it learns that the VIP has moved from its next ping. By default that is sent after 30 s, in which
  * Services still lead to pods that a drain has evicted.
  */
-const earlyPing = { name: 'HTTP2_READ_IDLE_TIMEOUT_SECONDS', value: '2' };
-
-interface OwnFields {
-  readonly resources?: object;
-  readonly env?: readonly { readonly name: string }[];
-}
-
-/** The fields that the patch adds to kube-proxy's container. @param own what the container has, and keeps */
-export const kubeProxyFields = (spec: ClusterSpec, own: OwnFields = {}): JsonObject =>
-  minor(spec) < 37
-    ? {}
-    : {
-        ...(Object.keys(own.resources ?? {}).length === 0 && { resources }),
-        ...(own.env?.some(({ name }) => name === earlyPing.name) !== true && { env: [earlyPing] }),
-      };
+export const earlyPing = { name: 'HTTP2_READ_IDLE_TIMEOUT_SECONDS', value: '2' } as const;

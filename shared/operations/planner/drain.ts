@@ -133,12 +133,16 @@ export function cordonedNodeWarnings(queryResult: HostQueryResult): Problem[] {
   return nodes.length === 0 ? [] : [problem('node.stays-cordoned', { nodes })];
 }
 
+/** The nodes that an interrupted rolling update has left cordoned. @param queryResult from `cordonsQuery` */
+export const listLeftCordoned = ({ output }: HostQueryResult): Set<string> =>
+  new Set(output.split('\n').flatMap((line) => /^(\S+) true\/true$/.exec(line)?.[1] ?? []));
+
 /**
  * Moves nodes that an interrupted rolling update left cordoned to the front: their workloads may lack a replica.
  * @param queryResult from `cordonsQuery`
  */
 export function unfinishedFirst<T>(updates: readonly T[], nodeOf: (update: T) => DrainedNode, queryResult: HostQueryResult): T[] {
-  const unfinished = new Set(queryResult.output.split('\n').flatMap((line) => /^(\S+) true\/true$/.exec(line)?.[1] ?? []));
+  const unfinished = listLeftCordoned(queryResult);
   const isUnfinished = (update: T): number => Number(unfinished.has(nodeOf(update).hostname));
   return updates.toSorted((a, b) => isUnfinished(b) - isUnfinished(a));
 }

@@ -13,7 +13,7 @@ import type { CommandResource } from '../../plan/resources/command.ts';
 import { stepId } from '../../plan/step-draft.ts';
 import { rolledOut } from '../../plan/steps/health-checks.ts';
 import { type Problem, problem } from '../../problems/problem.ts';
-import { kubeProxyFields } from '../../templates/kube-proxy-patch.ts';
+import { earlyPing, kubeProxyResources } from '../../templates/kube-proxy-patch.ts';
 import { addOnSteps, reconfigureEndpoint, network } from '../planner/components.ts';
 import { listKubeadmAddOns } from '../../templates/add-ons.ts';
 import { rolloutTimeoutSeconds } from '../planner/reconfigure/reconfigure.ts';
@@ -98,22 +98,7 @@ export const customImageWarnings = (site: Site, getQueryResult: QueryResultLooku
  * add-ons. Each is rolled out before the next.
  */
 export function addOnStages(site: Site, getQueryResult: QueryResultLookup): Stage[] {
-  const { spec, first: firstMaster, nodes } = site;
-  const namespaces = ['kube-system', ...resolveNetwork(spec.network.plugin).namespaces];
-  const rollOut = (label: string): Stage => ({
-    label,
-    steps: [
-      {
-        phase: 'verify',
-        kind: rolledOut,
-        node: firstMaster,
-        risk: 'read-only',
-        resources: [
-          healthCheck({ name: 'rolled-out', namespaces, only: systemWorkloads(spec) }, rolloutTimeoutSeconds(nodes.length)),
-        ],
-      },
-    ],
-  });
+  const { spec, nodes } = site;
   const registryStepKinds = registryChoices.flatMap(({ steps }) => steps);
   const addOns = addOnSteps(site);
   const registry = spec.registry?.kind === 'cluster' ? addOns.filter(({ kind }) => registryStepKinds.includes(kind)) : [];
@@ -126,10 +111,10 @@ export function addOnStages(site: Site, getQueryResult: QueryResultLookup): Stag
       })),
     },
     proxyStage(site, planImageChange(site, 'kube-proxy', getQueryResult)),
-    rollOut('kube-proxy'),
+    rollOut(site, 'kube-proxy'),
     dnsStage(site, planImageChange(site, 'coredns', getQueryResult)),
     { steps: network(site) },
-    rollOut(spec.network.plugin.kind),
+    rollOut(site, spec.network.plugin.kind),
     { steps: reconfigureEndpoint(site, nodes, []) },
     // Secrets and their tests do not depend on the bundle, and only an apply reads their values
     {
@@ -140,24 +125,48 @@ export function addOnStages(site: Site, getQueryResult: QueryResultLookup): Stag
   ];
 }
 
-/** Sets the image with a strategic merge patch of one container, which preserves the user's other changes. */
-function setImage(name: SystemPod, image: string, extraFields: JsonObject = {}): CommandResource {
+function rollOut({ spec, first: node, nodes }: Site, label: string): Stage {
+  const namespaces = ['kube-system', ...resolveNetwork(spec.network.plugin).namespaces];
+  const check = healthCheck({ name: 'rolled-out', namespaces, only: systemWorkloads(spec) }, rolloutTimeoutSeconds(nodes.length));
+  return { label, steps: [{ phase: 'verify', kind: rolledOut, node, risk: 'read-only', resources: [check] }] };
+}
+
+/**
+ * A strategic merge patch of one container, which preserves the user's other changes.
+ * @param field the path in the container that has `value` afterwards
+ */
+function patchContainer(name: SystemPod, fields: JsonObject, field: string, value: string): CommandResource {
   const { object } = systemPods[name];
-  const patch = { spec: { template: { spec: { containers: [{ name, image, ...extraFields }] } } } };
+  const patch = { spec: { template: { spec: { containers: [{ name, ...fields }] } } } };
   return {
     kind: 'command',
     unit: 'upgrade-add-on',
     argv: [...kubeSystemKubectl, 'patch', ...object.split('/'), `--patch=${JSON.stringify(patch)}`],
-    done: [...kubeSystemKubectl, 'get', object, '-o', `jsonpath={.spec.template.spec.containers[?(@.name=="${name}")].image}`],
-    donePrints: image,
+    done: [...kubeSystemKubectl, 'get', object, '-o', `jsonpath={.spec.template.spec.containers[?(@.name=="${name}")].${field}}`],
+    donePrints: value,
     timeoutSeconds: 120,
     undo: 'none-needed',
   };
 }
 
+const setImage = (name: SystemPod, image: string, extraFields: JsonObject = {}): CommandResource =>
+  patchContainer(name, { image, ...extraFields }, 'image', image);
+
+/** Gives kube-proxy its early ping before the first drain, unless it has one. The masters' updates move the VIP between the drains. */
+export function earlyPingStages(site: Site, getQueryResult: QueryResultLookup): Stage[] {
+  const { current } = planImageChange(site, 'kube-proxy', getQueryResult);
+  if (current === undefined || current.env.some(({ name }) => name === earlyPing.name)) return [];
+  const patch = patchContainer('kube-proxy', { env: [earlyPing] }, `env[?(@.name=="${earlyPing.name}")].value`, earlyPing.value);
+  return [
+    { steps: [{ phase: 'add-ons', kind: kinds.setEarlyPing, node: site.first, resources: [patch] }] },
+    rollOut(site, 'ping'),
+  ];
+}
+
 function proxyStage({ spec, first: firstMaster }: Site, { image, current }: ImageChange): Stage {
   if (image === undefined) return { steps: [] };
-  const resources = [setImage('kube-proxy', image, kubeProxyFields(spec, current))];
+  const hasOwnResources = Object.keys(current?.resources ?? {}).length > 0;
+  const resources = [setImage('kube-proxy', image, hasOwnResources ? {} : kubeProxyResources(spec))];
   return { steps: [{ phase: 'add-ons', kind: kinds.upgradeAddOns, node: firstMaster, resources }] };
 }
 

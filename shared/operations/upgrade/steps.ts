@@ -24,6 +24,7 @@ export const upgradeNode: StepKind = {
   heading: { en: 'kubelet and runtime', zh: 'kubelet 和运行时' },
   isRolling: true,
 };
+export const setEarlyPing = kind('configure-kube-proxy', 'make kube-proxy follow the VIP', '让 kube-proxy 及时跟随 VIP', 3_000);
 export const upgradeAddOns = kind('upgrade-system-pods', 'upgrade kube-proxy and CoreDNS', '升级 kube-proxy 和 CoreDNS', 3_000);
 export const rollBackDns = kind('roll-back-coredns', 'roll back CoreDNS', '回滚 CoreDNS', 3_000);
 export const finish = kind('finish-upgrade', 'delete temporary upgrade files', '清理升级文件', 300);

@@ -351,6 +351,33 @@ describe('upgrading a customised cluster', () => {
     });
   });
 
+  describe('kube-proxy’s early ping', () => {
+    const planWith = (env: readonly object[], cordons = '') => {
+      const containers = [{ name: 'kube-proxy', image: 'registry.k8s.io/kube-proxy:v1.34.4', env }];
+      const answers = {
+        'daemonset/kube-proxy': JSON.stringify({ spec: { template: { spec: { containers } } } }),
+        unschedulable: cordons,
+      };
+      return stepIds(planUpgrade({ answers }).steps).filter((id) => /^(configure-kube-proxy|drain)\/|@ping$/.test(id));
+    };
+
+    test('is rolled out before the first drain', () => {
+      expect(planWith([{ name: 'NODE_NAME' }]).slice(0, 3)).toEqual([
+        'configure-kube-proxy/m1',
+        expect.stringMatching(/@ping$/),
+        expect.stringMatching(/^drain/),
+      ]);
+    });
+
+    test('keeps the value that a site has set', () => {
+      expect(planWith([{ name: 'HTTP2_READ_IDLE_TIMEOUT_SECONDS' }])[0]).toMatch(/^drain/);
+    });
+
+    test('does not delay a node that an interrupted run has left cordoned', () => {
+      expect(planWith([], 'w1 true/true\n')[0]).toBe('drain/w1');
+    });
+  });
+
   test("loads the new images into the masters' registry before any pod is replaced", () => {
     const ids = stepIds(planUpgrade({ spec: clusterSpec.parse({ ...buildTestSpec(), registry: { kind: 'cluster' } }) }).steps);
     expect(ids.filter((id) => /^(registry|upgrade-system-pods)\/m1$/.test(id))).toEqual([

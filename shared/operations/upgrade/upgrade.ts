@@ -22,6 +22,7 @@ import {
   checkDrain,
   drainPolicy,
   drainQueries,
+  listLeftCordoned,
   unfinishedFirst,
 } from '../planner/drain.ts';
 import { removeBlobStores } from '../planner/handover.ts';
@@ -30,7 +31,7 @@ import { apiOutageWarnings, inUpdateOrder } from '../planner/rolling-update.ts';
 import { inSequence, type Stage } from '../planner/sequence.ts';
 import { findUnreadyPods, unreadyPodsQuery } from '../planner/unready-pods.ts';
 import { verify } from '../planner/verify.ts';
-import { addOnQueries, addOnStages, customImageWarnings } from './add-ons.ts';
+import { addOnQueries, addOnStages, customImageWarnings, earlyPingStages } from './add-ons.ts';
 import { controlPlaneStage, versionedKubeadmBinary, kubeadmPath, withVersion } from './control-plane.ts';
 import { restoreApiServerManifest } from './held-api-server.ts';
 import { etcdImageName, etcdStage, kubeadmForEtcd } from './etcd.ts';
@@ -146,6 +147,8 @@ export const upgrade: Planner<UpgradeRequest, PlannedUpgrade> = {
           ),
         ),
       ),
+      // a rollout would wait for a node that an interrupted run has left half upgraded
+      ...(listLeftCordoned(cordons).size > 0 ? [] : earlyPingStages(site, resultOf)),
       nodesStage(
         site,
         unfinishedFirst(startedMastersFirst(cluster, installed, version), ({ node }) => node, cordons),

@@ -12,6 +12,7 @@ import { backdateLeaves } from './in-use/expire.ts';
 import { getObjects, isReady, kubectlOutside } from './kubectl.ts';
 import { newestBackup, type Spec } from './operator.ts';
 import type { Scenario, Stage } from './stage.ts';
+import { deployService, whileCallingService } from './upgrade/workload.ts';
 import { until } from './until.ts';
 import { upgradeBundle } from './upgrade/bundle.ts';
 import type { Cluster } from './verify-cluster.ts';
@@ -185,17 +186,21 @@ const [from = '', to = ''] = condaForgePath.slice(-2);
 
 const upgrade: Scenario = {
   name: 'etcd-hosts/upgrade',
-  shows: `two masters and three etcd hosts are upgraded from ${from} to ${to}, and etcd from 3.5 to 3.6, under a writing client`,
+  shows: `two masters and three etcd hosts are upgraded from ${from} to ${to}, and etcd from 3.5 to 3.6, under a writing client and a client of a service`,
   minutes: 60,
   expectedSeconds: 600,
   isCached: hasKits(from, to),
   lacks: findMissingConda,
   run: async (stage) => {
-    const cluster = await prepareLab(stage, { masters: 2, workers: 4, version: from });
+    const cluster = await prepareLab(stage, { masters: 2, workers: 5, version: from });
     const path = await stage.step(`bundle of ${to}`, () => upgradeBundle(stage, from, to));
     await cluster.operator.writeSpec(specWith(cluster.nodes, etcdHosts, from));
     await stage.step('apply', () => expectSuccess(cluster.operator.run('apply')));
-    await whileWriting(stage, cluster, 'upgrade', () => barque(cluster, 'upgrade', '-b', path));
+    await deployService(await kubectlOutside(stage, cluster.operator, from));
+    // this version's kube-proxy lacks the early ping
+    await whileCallingService(stage, cluster.nodes[0]?.addresses[0] ?? '', () =>
+      whileWriting(stage, cluster, 'upgrade', () => barque(cluster, 'upgrade', '-b', path)),
+    );
     await stage.check('every member runs etcd 3.6', async () => {
       for (const host of etcdHosts)
         assert.match(await onNode(stage.lab, host, '/proc/$(pgrep -x etcd)/exe --version'), /Version: 3\.6/);

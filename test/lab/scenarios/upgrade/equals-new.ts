@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { earlyPing } from '../../../../shared/templates/kube-proxy-patch.ts';
 import { down, onNode } from '../../lab.ts';
 import { deploy, type DeployOptions } from '../deploy.ts';
 import { changesBetween, type Footprint } from '../footprint.ts';
@@ -47,9 +48,10 @@ export async function readConfiguration(
   ]);
   // an upgrade changes only its image
   const dns = await kubectl(['get', 'deployment/coredns', '-n', 'kube-system', '-o', 'jsonpath={..image}']);
+  // before Kubernetes 1.37, only an upgrade gives kube-proxy its early ping
   return new Map([
     ...(await Promise.all(nodes.map(({ name }) => readNode(name)))),
-    ['cluster', new Map([['pods', [...lines(templates), dns]]])],
+    ['cluster', new Map([['pods', [...lines(templates.replace(`${JSON.stringify(earlyPing)},`, '')), dns]]])],
   ]);
 }
 
