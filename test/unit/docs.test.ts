@@ -7,6 +7,7 @@ const documents = [
   'README.md',
   'README.zh-CN.md',
   'CONTRIBUTING.md',
+  'CHANGELOG.md',
   ...readdirSync('docs', { recursive: true, encoding: 'utf8' }).flatMap((name) =>
     name.endsWith('.md') ? join('docs', name) : [],
   ),
