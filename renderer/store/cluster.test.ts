@@ -118,7 +118,7 @@ function recordWith(...names: readonly string[]): ClusterRecord {
     storage,
     joined: true,
   }));
-  return { schema: 'barque-cluster-record/v1', stage: 'standing', founder: 'm1', nodes, spec: parsed.spec };
+  return { schema: 'barque-cluster-record/v1', stage: 'deployed', founder: 'm1', nodes, spec: parsed.spec };
 }
 
 it('forgets the facts of hosts when a node has joined, and not otherwise', async () => {

@@ -171,7 +171,9 @@ describe('applying a spec to a running cluster', () => {
 
     test('refuses the join until the first deployment has finished', () => {
       const views = Object.fromEntries(names.map((name) => [name, { completed: false }]));
-      expect(codes(changes(wanted, { record: buildTestRecord(spec, 'founding'), views }))).toEqual(['cluster.master-added w2']);
+      expect(codes(changes(wanted, { record: buildTestRecord(spec, 'init-started'), views }))).toEqual([
+        'cluster.master-added w2',
+      ]);
     });
   });
 
@@ -255,7 +257,7 @@ describe('applying a spec to a running cluster', () => {
 });
 
 describe('applying a spec to a partly deployed cluster', () => {
-  const bootstrapping = buildTestRecord(spec, 'founding');
+  const bootstrapping = buildTestRecord(spec, 'init-started');
   const unfinished = Object.fromEntries(names.map((n) => [n, { completed: false, ...(n === 'w1' ? emptyHost : {}) }]));
 
   test('continues the deployment without touching healthy etcd members', () => {
@@ -317,7 +319,7 @@ describe('applying a spec to a partly deployed cluster', () => {
       network: { ...spec.network, podSubnet: '10.8.0.0/16' },
       endpoint: { ...spec.endpoint, address: '10.0.0.9' },
     };
-    expect(changes(other, { record: buildTestRecord(spec, 'preparing'), views: prepared })).toEqual({
+    expect(changes(other, { record: buildTestRecord(spec, 'before-init'), views: prepared })).toEqual({
       scope: { kind: 'create', initStarted: false, healthyMasters: new Set() },
       refused: [],
     });

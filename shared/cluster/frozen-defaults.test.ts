@@ -13,7 +13,7 @@ const hardened = clusterSpec.parse({ ...spec, hardening: 'standard' });
 
 test('defaults to standard hardening until kubeadm init has started, unless the spec sets a level', () => {
   expect(withFrozenDefaults(spec, undefined).hardening).toBe('standard');
-  expect(withFrozenDefaults(spec, buildTestRecord(spec, 'preparing')).hardening).toBe('standard');
+  expect(withFrozenDefaults(spec, buildTestRecord(spec, 'before-init')).hardening).toBe('standard');
   expect(withFrozenDefaults(clusterSpec.parse({ ...spec, hardening: 'strict' }), undefined).hardening).toBe('strict');
 });
 

@@ -70,18 +70,25 @@ export type RecordedOperations = z.infer<typeof recordedOperations>;
 /** The version in which records are saved. */
 export const recordSchema = 'barque-cluster-record/v4';
 
-/**
- * What this workspace knows of its cluster (`cluster-record.json`). Keys and stages are stored names. The stages:
- * - `preparing`: `kubeadm init` was not started yet, so every setting can still be corrected.
- * - `founding`: bootstrap has started, so the cluster may have data.
- * - `standing`: a deployment has finished; the cluster is running.
- */
+/** How far a deployment got. Before `kubeadm init` every setting can still be corrected; after it the cluster may have data. */
+const deploymentStage = z.enum(['before-init', 'init-started', 'deployed']);
+export type DeploymentStage = z.infer<typeof deploymentStage>;
+
+const stagesBeforeV4 = new Map<unknown, DeploymentStage>([
+  ['preparing', 'before-init'],
+  ['founding', 'init-started'],
+  ['standing', 'deployed'],
+]);
+
+/** What this workspace knows of its cluster (`cluster-record.json`). Parsing migrates earlier versions to the current one. */
 export const clusterRecord = z.strictObject({
-  /** v2 adds `generations`, `restore` and `renewedAt`; v3 `operations`; v4 `updating`, the settings with a safe default, named secrets, `requestedAt`, and the role `etcd`. */
-  schema: z.enum(['barque-cluster-record/v1', 'barque-cluster-record/v2', 'barque-cluster-record/v3', recordSchema]),
+  /** v2 adds `generations`, `restore` and `renewedAt`; v3 `operations`; v4 `updating`, the settings with a safe default, named secrets, `requestedAt`, the role `etcd`, and other names of the stages. */
+  schema: z
+    .enum(['barque-cluster-record/v1', 'barque-cluster-record/v2', 'barque-cluster-record/v3', recordSchema])
+    .overwrite(() => recordSchema),
   /** The record's history of generations, oldest first; the last is the current one. */
   generations: z.array(generation).min(1).max(maxGenerations).optional(),
-  stage: z.enum(['preparing', 'founding', 'standing']),
+  stage: z.preprocess((stored) => stagesBeforeV4.get(stored) ?? stored, deploymentStage),
   /** The master that the cluster was bootstrapped on, by its name in the spec. */
   founder: hostname,
   /** The nodes in join order, so that reordering the spec does not reorder the masters. */
@@ -126,12 +133,13 @@ export const listMovingControlPlaneNodes = ({ nodes, left: pendingSteps = [] }: 
   nodes.filter((node) => isControlPlane(node) && pendingSteps.includes(stepId(moveNode, node)));
 
 /** Whether a deployment of the cluster has finished. */
-export const isDeployed = <R extends Pick<ClusterRecord, 'stage'>>(record: R | undefined): record is R & { stage: 'standing' } =>
-  record?.stage === 'standing';
+export const isDeployed = <R extends Pick<ClusterRecord, 'stage'>>(record: R | undefined): record is R & { stage: 'deployed' } =>
+  record?.stage === 'deployed';
 
 /** Whether `kubeadm init` has started, so that the cluster may have data. */
-export const mayHaveData = (record: ClusterRecord | undefined): record is ClusterRecord & { stage: 'founding' | 'standing' } =>
-  record !== undefined && record.stage !== 'preparing';
+export const mayHaveData = (
+  record: ClusterRecord | undefined,
+): record is ClusterRecord & { stage: 'init-started' | 'deployed' } => record !== undefined && record.stage !== 'before-init';
 
 /**
  * Whether data comes from a previous cluster of the same workspace.

@@ -26,7 +26,7 @@ describe('the state of a cluster', () => {
       'with hosts that were only prepared',
       'absent',
       everywhere({ ...emptyHost, mark: clusterUid }),
-      buildTestRecord(spec, 'preparing'),
+      buildTestRecord(spec, 'before-init'),
     ],
     ['whose API servers do not answer', 'silent', onMasters(apiDown), runningRecord],
     ['with all masters unreachable', 'silent', onMasters(unreachable), runningRecord],
@@ -71,10 +71,10 @@ describe('the state of a cluster', () => {
 
   test('counts as bootstrapped if the record or any host shows that kubeadm has started', () => {
     const begun = { ...emptyHost, mark: clusterUid, signs: ['/var/lib/etcd/member'] };
-    expect(stateWith(everywhere(begun), buildTestRecord(spec, 'preparing'))).toEqual({ kind: 'begun', founded: false });
-    expect(stateWith(everywhere(begun), buildTestRecord(spec, 'founding'))).toEqual({ kind: 'begun', founded: true });
+    expect(stateWith(everywhere(begun), buildTestRecord(spec, 'before-init'))).toEqual({ kind: 'begun', founded: false });
+    expect(stateWith(everywhere(begun), buildTestRecord(spec, 'init-started'))).toEqual({ kind: 'begun', founded: true });
     expect(
-      stateWith({ ...everywhere(begun), m1: { ...begun, kubeadmStarted: true } }, buildTestRecord(spec, 'preparing')),
+      stateWith({ ...everywhere(begun), m1: { ...begun, kubeadmStarted: true } }, buildTestRecord(spec, 'before-init')),
     ).toEqual({
       kind: 'begun',
       founded: true,
@@ -82,7 +82,7 @@ describe('the state of a cluster', () => {
   });
 
   test('counts as deployed if any host shows that the deployment finished', () => {
-    expect(stateWith(onMasters({ ...apiDown, completed: true }), buildTestRecord(spec, 'founding')).kind).toBe('silent');
+    expect(stateWith(onMasters({ ...apiDown, completed: true }), buildTestRecord(spec, 'init-started')).kind).toBe('silent');
   });
 
   test.each<[string, string, Partial<HostView>]>([

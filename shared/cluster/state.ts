@@ -102,7 +102,7 @@ export function deriveClusterState(uid: string, record: ClusterRecord | undefine
   const hasAnyTrace = known.some(hasClusterTrace);
   const completed = isDeployed(record) || known.some((host) => host.completed);
   if (!completed) {
-    const isBootstrapping = record?.stage === 'founding';
+    const isBootstrapping = record?.stage === 'init-started';
     const hasInitStarted = isBootstrapping || known.some((host) => host.kubeadmStarted || hasAnsweringApi(host));
     if (allReached && !hasAnyTrace) return notDeployed;
     return partlyDeployed(hasInitStarted);

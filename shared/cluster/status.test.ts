@@ -98,7 +98,7 @@ describe('the cluster status', () => {
     ['an etcd member is down', { m2: { etcd: undefined } }, {}],
     ['a host has lost its cluster marker', { w1: { mark: undefined, signs: [] } }, {}],
     ['a worker of the spec has not joined', { w1: emptyHost }, { record: withoutWorker() }],
-    ['the deployment is not finished', unfinished, { record: buildTestRecord(spec, 'founding') }],
+    ['the deployment is not finished', unfinished, { record: buildTestRecord(spec, 'init-started') }],
   ])('is unhealthy if %s', (_, change, more) => {
     expect(isHealthy(statusWith(change, more))).toBe(false);
   });

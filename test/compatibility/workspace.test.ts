@@ -7,7 +7,7 @@ import { listBackups } from '../../electron/engine/workspace/backups/backups.ts'
 import { snapshotBlobs } from '../../electron/engine/workspace/backups/snapshot-blobs.ts';
 import { latestDeployRequest, readRunRequest } from '../../electron/engine/workspace/journal/run-request.ts';
 import { readRunState } from '../../electron/engine/workspace/journal/run-state.ts';
-import { hasDeploymentStarted, readRecord } from '../../electron/engine/workspace/record.ts';
+import { hasDeploymentStarted, readRecord, readRecordAt } from '../../electron/engine/workspace/record.ts';
 import { parseSpecOrThrow } from '../../electron/engine/workspace/spec-text.ts';
 import { openWorkspace, type Workspace } from '../../electron/engine/workspace/workspace.ts';
 import { draftToSpec } from '../../shared/spec/draft/to-spec.ts';
@@ -76,13 +76,17 @@ describe.each(await releaseNames())('a workspace written by release %s', (releas
 
   test('has a readable cluster record', async () => {
     const record = await readRecord(workspace.dir);
-    expect(record).toMatchObject({ stage: 'standing', founder: 'master-1', nodes: nodes.map((name) => ({ name })) });
+    expect(record).toMatchObject({ stage: 'deployed', founder: 'master-1', nodes: nodes.map((name) => ({ name })) });
     expect(record?.spec.certificates.algorithm).toBe('ecdsa-p256');
+  });
+
+  test('has the record as the failed deployment left it', async () => {
+    expect(await readRecordAt(workspace, 0)).toMatchObject({ stage: 'init-started' });
   });
 
   test('has a backup whose snapshot is decrypted and verified', async () => {
     const backups = await listBackups(workspace);
-    expect(backups).toMatchObject([{ cluster: workspace.cluster.uid, record: { stage: 'standing' } }]);
+    expect(backups).toMatchObject([{ cluster: workspace.cluster.uid, record: { stage: 'deployed' } }]);
     const digests = backups.map(({ snapshot }) => snapshot.digest);
     await expect(snapshotBlobs(workspace, backups).verify(digests, { signal })).resolves.toBeUndefined();
   });

@@ -114,7 +114,7 @@ const init: readonly Mutant[] = [
   {
     name: 'bootstrap-not-recorded-before-init',
     file: 'electron/engine/operations/record-deployment.ts',
-    text: 'await store.publish({ ...recordTransition.atBegin, stage: initStartedStage }, signal);',
+    text: "await store.publish({ ...recordTransition.atBegin, stage: 'init-started' }, signal);",
     replacement: 'await Promise.resolve();',
     killers: ['electron/engine/operations/execute-plan.test.ts'],
   },

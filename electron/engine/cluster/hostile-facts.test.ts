@@ -37,7 +37,7 @@ function serializeOtherHosts(reported: Partial<HostFacts>): string {
   });
   const renewal = { groups: leafGroups, nodes: names };
   const steps = [...planSite({ ...site, nodeSshPublicKeys: trust }).steps, ...planRenewal(site, renewal, 'in-turns').steps];
-  const leaves = [selectLeavesToIssue(site, new Set(['w2']), 'standing'), renewedLeaves(site, renewal)];
+  const leaves = [selectLeavesToIssue(site, new Set(['w2']), 'deployed'), renewedLeaves(site, renewal)];
   return JSON.stringify([leaves, steps.filter(({ host }) => host !== 'w1')], (_, value: unknown) =>
     Array.isArray(value) ? value.filter((line) => !(typeof line === 'string' && line.startsWith('w1,'))) : value,
   );

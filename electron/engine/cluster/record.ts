@@ -21,9 +21,6 @@ import { newMachineIds } from '../../../shared/preflight/clones.ts';
 import { unreachableRemovedEndpointHosts } from '../../../shared/cluster/endpoint-hosts.ts';
 import { endpointHostAddresses } from '../../../shared/spec/endpoint-hosts.ts';
 
-/** The stored values of a record's `stage`. */
-const stages = { beforeInit: 'preparing', initStarted: 'founding', deployed: 'standing' } as const;
-
 /**
  * Loads the workspace's record of its cluster. Workspaces from earlier versions have none: it is then derived from the last
  * applied spec, with node names from Kubernetes and the workspace's certificates. For an existing cluster, the name that a host
@@ -52,7 +49,7 @@ export async function loadOrDeriveRecord(
   const skippedSteps = [...(await listSkippedSteps(workspace))];
   return {
     schema: recordSchema,
-    stage: isDeployed ? stages.deployed : stages.initStarted,
+    stage: isDeployed ? 'deployed' : 'init-started',
     founder: bootstrapMaster,
     nodes,
     spec,
@@ -140,7 +137,7 @@ export function recordAtDeployStart(site: Site, before: ClusterRecord | undefine
   if (before === undefined || (scope.kind === 'create' && !scope.initStarted))
     return {
       schema: recordSchema,
-      stage: stages.beforeInit,
+      stage: 'before-init',
       founder: firstMaster.name,
       nodes: nodes.map(toIdentity),
       spec,
@@ -185,7 +182,7 @@ export const recordAfterDeploy = (
   return {
     ...started,
     attempted: undefined,
-    stage: stages.deployed,
+    stage: 'deployed',
     spec: site.spec,
     nodes: started.nodes.map((node) =>
       reached.has(node.name) && !node.joined ? { ...node, joined: true, joinedAt: Date.now() } : node,

@@ -111,7 +111,7 @@ describe('a run', () => {
     const { problems, counts } = await readRunState(workspace, run, signal);
     expect([end, problems]).toMatchObject(['cancelled', [{ code: 'run.window-over', params: { steps: ['init/master-1'] } }]]);
     expect(counts.changed).toBeGreaterThan(0);
-    expect((await readRecord(workspace.dir))?.stage).toBe('preparing');
+    expect((await readRecord(workspace.dir))?.stage).toBe('before-init');
     expect((await startRun({ allowUnsigned: true, until: Date.now() + 86_400_000 })).end).toBe('success');
     expect((await startRun({ allowUnsigned: true, until: 1 })).end, 'no irreversible step is left').toBe('success');
   });

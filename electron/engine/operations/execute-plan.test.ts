@@ -139,9 +139,9 @@ describe('the cluster record', () => {
     const { result } = await deploy({ before });
     expect(result.outcome).toBe('success');
     expect([...stages.keys()]).toEqual(['lease', 'change', 'init']);
-    expect(await Promise.all(stages.values())).toEqual([undefined, 'preparing', 'founding']);
+    expect(await Promise.all(stages.values())).toEqual([undefined, 'before-init', 'init-started']);
     const record = await storedRecord();
-    expect(record).toMatchObject({ stage: 'standing', left: [], nodes: [{ joined: true }, { joined: true }] });
+    expect(record).toMatchObject({ stage: 'deployed', left: [], nodes: [{ joined: true }, { joined: true }] });
     expect(record?.seen?.uid).toBe((await readClusterView(operator.practice, 'master-1'))?.uid);
   });
 
@@ -161,17 +161,17 @@ describe('the cluster record', () => {
     const { result } = await deploy();
     expect(result).toMatchObject({ outcome: 'failed', problems: [{ code: 'command.failed', host: 'worker-1' }] });
     const record = await storedRecord();
-    expect(record).toMatchObject({ stage: 'founding', nodes: [{ joined: false }, { joined: false }] });
+    expect(record).toMatchObject({ stage: 'init-started', nodes: [{ joined: false }, { joined: false }] });
     expect(record).not.toHaveProperty('seen');
     expect(await readdir(operator.practice.workspace.exports)).toEqual([]);
   });
 
-  it('stays in the preparing stage if a run fails before kubeadm init', async () => {
+  it('stays in the stage before-init if a run fails before kubeadm init', async () => {
     operator = new Operator(await startPractice(1, 0, 1000, 'memory'));
     const { deployment } = await operator.prepare();
     operator.practice.hosts.injectFault('master-1', 'disk-full');
     expect((await operator.execute(deployment)).outcome).toBe('failed');
-    expect((await storedRecord())?.stage).toBe('preparing');
+    expect((await storedRecord())?.stage).toBe('before-init');
   });
 });
 
@@ -225,7 +225,7 @@ describe('a run', () => {
     const result = await operator.execute(deployment, { observer: (event) => events.push(event) });
     expect(result).toMatchObject({ outcome: 'failed', problems: [{ code: 'workspace.link' }] });
     expect(events.at(-1)).toMatchObject({ type: 'run-finished', outcome: 'failed', problems: [{ code: 'workspace.link' }] });
-    expect((await storedRecord())?.stage).toBe('founding');
+    expect((await storedRecord())?.stage).toBe('init-started');
     expect(await operator.leases()).toEqual([undefined]);
   });
 });

@@ -17,9 +17,6 @@ import { listRefusals } from './unfinished.ts';
 import { barqueFiles } from '../../../shared/model/layout.ts';
 import { onlyControlPlane } from '../../../shared/spec/roles.ts';
 
-/** The stored value of the cluster record's `stage` once `kubeadm init` has started. */
-const initStartedStage = 'founding';
-
 /** Keeps the cluster record and the nodes' baselines, which are the file digests for drift detection, during a run. */
 export function recordDeployment(deployment: Deployment, options: RecordOptions): RunRecorder {
   const { workspace, fleet, site, plan, recordTransition } = deployment;
@@ -59,13 +56,13 @@ export function recordDeployment(deployment: Deployment, options: RecordOptions)
     beforeStep: async (step, signal) => {
       await store.beforeStep(step, signal);
       // the cluster may hold data from here on, so record the start of the bootstrap before kubeadm runs
-      if (step.title === init.title) await store.publish({ ...recordTransition.atBegin, stage: initStartedStage }, signal);
+      if (step.title === init.title) await store.publish({ ...recordTransition.atBegin, stage: 'init-started' }, signal);
     },
     afterStep: async ({ host, resources }, signal) => {
       const [{ current }, node] = [store, fleet.nodes.get(host)];
       const isMarked = resources.some((one) => one.kind === 'file' && one.path === barqueFiles.clusterMarker);
       // other copies of the workspace would take a marked host without the record for a damaged master of their own cluster
-      if (isMarked && node && current?.stage === 'preparing') await replicate(workspace, current, [node], signal);
+      if (isMarked && node && current?.stage === 'before-init') await replicate(workspace, current, [node], signal);
     },
     commit: async (result, signal) => {
       const omittedSteps = [...new Set([...result.skipped, ...deferredForUnreachable(site)])];

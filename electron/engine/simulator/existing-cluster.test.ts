@@ -175,7 +175,7 @@ describe('a partly deployed simulated cluster', () => {
     practice = await startPractice(3, 1, 1000, 'memory');
     ({ spec } = practice);
     await cancelAfter('certificates/master-1');
-    expect((await readRecord(practice.workspace.dir))?.stage).toBe('preparing');
+    expect((await readRecord(practice.workspace.dir))?.stage).toBe('before-init');
     const corrected: ClusterSpec = { ...spec, network: { ...spec.network, podSubnet: '10.60.0.0/16' } };
     expect(await apply(corrected)).toMatch(/^success/);
     expect((await readRecord(practice.workspace.dir))?.spec.network.podSubnet).toBe('10.60.0.0/16');
@@ -185,7 +185,7 @@ describe('a partly deployed simulated cluster', () => {
     practice = await startPractice(3, 1, 1000, 'memory');
     ({ spec } = practice);
     await cancelAfter('init/master-1');
-    expect((await readRecord(practice.workspace.dir))?.stage).toBe('founding');
+    expect((await readRecord(practice.workspace.dir))?.stage).toBe('init-started');
     expect(await practice.readState(spec)).toEqual({ kind: 'begun', founded: true });
     expect(await apply({ ...spec, network: { ...spec.network, podSubnet: '10.60.0.0/16' } })).toBe('spec.cannot-change');
     expect(await apply(spec)).toMatch(/^success/);

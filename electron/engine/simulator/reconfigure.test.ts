@@ -67,7 +67,7 @@ async function expectChanged(wanted: ClusterSpec): Promise<void> {
   const { metadata, spec } = await getNode('worker-1');
   expect([metadata.labels['tier'], spec.taints]).toEqual(['db', [{ key: 'only', effect: 'NoSchedule' }]]);
   expect(await practice.readState(wanted)).toEqual({ kind: 'standing' });
-  expect(await readRecord(practice.workspace.dir)).toMatchObject({ spec: wanted, stage: 'standing' });
+  expect(await readRecord(practice.workspace.dir)).toMatchObject({ spec: wanted, stage: 'deployed' });
   expect((await readRecord(practice.workspace.dir))?.attempted).toBeUndefined();
   expect(await practice.deploy({ spec: wanted })).toMatchObject({ changes: 0, result: { outcome: 'success' } });
 }

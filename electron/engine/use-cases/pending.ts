@@ -43,7 +43,7 @@ async function readAppliedRecord(workspace: Workspace): Promise<ClusterRecord> {
 
 const deployedClusterRecord = (spec: ClusterSpec, nodes: ClusterRecord['nodes'], bootstrapMaster: string): ClusterRecord => ({
   schema: recordSchema,
-  stage: 'standing',
+  stage: 'deployed',
   founder: bootstrapMaster,
   nodes,
   spec,

@@ -5,9 +5,6 @@ import { readClusterCondition } from '../workspace/condition.ts';
 import { readRecord } from '../workspace/record.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 
-/** The stored value of the record's `stage` for a fully deployed cluster. */
-const deployedStage = 'standing';
-
 /**
  * Labels an apply on a deployed cluster with its purpose: change, add nodes or replace. Other requests are unchanged.
  * @throws {ProblemError} `workspace.*`
@@ -15,7 +12,7 @@ const deployedStage = 'standing';
 export async function withPurpose(workspace: Workspace, spec: ClusterSpec, request: AnyRequest): Promise<AnyRequest> {
   if (request.operation !== 'deploy') return request;
   const record = await readRecord(workspace.dir);
-  if (record?.stage !== deployedStage) return request;
+  if (record?.stage !== 'deployed') return request;
   const changes = pendingChanges(spec, record);
   const nodes = changes.flatMap((change) => (change.kind === 'add-node' ? change.node : []));
   if (nodes.length === 0) return { ...request, purpose: changes.length > 0 ? 'change' : undefined, nodes: undefined };

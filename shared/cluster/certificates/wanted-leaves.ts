@@ -7,6 +7,7 @@ import {
   listCustomValidityLeaves,
   listLeafCertificates,
 } from './leaves.ts';
+import type { DeploymentStage } from '../record.ts';
 
 /**
  * A leaf certificate that a deployment needs, and when an existing one is reissued: before it expires (`before-expiry`), only after it
@@ -16,9 +17,6 @@ export type WantedLeaf = Pick<Leaf, 'names' | 'signer' | 'identity' | 'on'> & {
   readonly reissue: 'before-expiry' | 'after-expiry' | 'never';
 };
 
-/** The deployment stage: before `kubeadm init` (`preparing`), after it has started (`founding`), or finished (`standing`). */
-export type LeafStage = 'preparing' | 'founding' | 'standing';
-
 /**
  * The certificates that a deployment issues; kubeadm generates the others on the nodes.
  * @param joining the nodes that will join, by their names in the spec
@@ -27,11 +25,11 @@ export type LeafStage = 'preparing' | 'founding' | 'standing';
 export function selectLeavesToIssue(
   cluster: LeafCluster,
   joining: ReadonlySet<string>,
-  stage: LeafStage,
+  stage: DeploymentStage,
   newGroups: readonly LeafGroup[] = [],
 ): WantedLeaf[] {
-  const isDeployed = stage === 'standing';
-  const isBootstrapping = stage === 'founding';
+  const isDeployed = stage === 'deployed';
+  const isBootstrapping = stage === 'init-started';
   const preinstalled = new Set(listPreinstalledLeaves(cluster).map(({ names }) => names.certificate));
   const customValidity = new Set(listCustomValidityLeaves(cluster).map(({ names }) => names.certificate));
   const masters = new Set(cluster.nodes.filter((node) => node.master).map(({ name }) => name));
@@ -39,16 +37,16 @@ export function selectLeavesToIssue(
     if (location === undefined || newGroups.includes(group)) return 'before-expiry';
     // a preinstalled certificate is later renewed on its node, and the workspace stores a copy
     if (preinstalled.has(names.certificate))
-      return stage === 'preparing' || joining.has(location.host) ? 'before-expiry' : 'never';
+      return stage === 'before-init' || joining.has(location.host) ? 'before-expiry' : 'never';
     if (customValidity.has(names.certificate)) {
-      if (stage === 'preparing' || joining.has(location.host)) return 'before-expiry';
+      if (stage === 'before-init' || joining.has(location.host)) return 'before-expiry';
       return isBootstrapping ? 'never' : undefined;
     }
     // a new certificate restarts its etcd member, so on a running cluster only a renewal replaces it
     if (group === 'etcd') return isDeployed && !joining.has(location.host) ? undefined : 'after-expiry';
     // the kubelet's serving certificate is installed before the kubelet first starts
     if (group === 'kubelet' && location.storage.as === 'pair' && issuesKubeletCertificates(cluster.spec)) {
-      if (stage === 'preparing' || joining.has(location.host)) return 'before-expiry';
+      if (stage === 'before-init' || joining.has(location.host)) return 'before-expiry';
       return isBootstrapping ? 'after-expiry' : undefined;
     }
     // a joining master's kubelet starts its own API server, so it needs a client certificate before it can submit a CSR

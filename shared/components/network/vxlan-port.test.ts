@@ -52,7 +52,8 @@ describe.each([
   test('can be changed after a deployment has failed', () => {
     const state = { kind: 'begun', founded: true } as const;
     expect(
-      changesBetween({ spec, record: buildTestRecord(before, 'founding'), state, observed: buildObservedHosts(spec) }).refused,
+      changesBetween({ spec, record: buildTestRecord(before, 'init-started'), state, observed: buildObservedHosts(spec) })
+        .refused,
     ).toEqual([]);
   });
 });

@@ -42,7 +42,7 @@ describe('the firewall rules of a node', () => {
   });
 
   test('include unreachable nodes', () => {
-    const record = buildTestRecord(spec, 'standing');
+    const record = buildTestRecord(spec, 'deployed');
     const reached = new Map([...facts].filter(([name]) => name !== 'm3'));
     const degraded = assembleSite(spec, clusterUid, reached, buildTestBundle(spec), { record });
     expect(nodeFirewallRules(degraded, degraded.first)).toEqual(rulesOn('m1'));
@@ -67,7 +67,7 @@ describe('a plan', () => {
   test('opens the firewalls of existing nodes for a joining node before it continues', () => {
     const scope = { kind: 'reconcile', joining: new Set(['w1']), startedMembers: new Set<string>() } as const;
     const known = {
-      record: buildTestRecord(spec, 'standing'),
+      record: buildTestRecord(spec, 'deployed'),
       scope: { ...scope, settings: new Set<never>(), brokenMasters: new Set<never>(), skippedSteps: new Set<string>() },
     };
     const plan = planSite(assembleSite(spec, clusterUid, facts, buildTestBundle(spec), known));

@@ -21,7 +21,7 @@ const revisionFile = '/run/barque/keepalived/revision';
 
 /** A cluster of m1 to m3, w1 and w2; the hosts in `unreachable` were not reached. */
 function siteFor(scope: Scope, unreachable: readonly string[], present: readonly string[] = [revisionFile]) {
-  const stage = scope.kind === 'create' ? 'founding' : 'standing';
+  const stage = scope.kind === 'create' ? 'init-started' : 'deployed';
   const facts = new Map(
     [...buildAllFacts(spec, { m1: { present: [...present] } })].filter(([name]) => !unreachable.includes(name)),
   );
@@ -172,7 +172,7 @@ describe('a plan for an existing cluster', () => {
 
 test('adds a new master to the node-local load balancers of all workers in parallel', () => {
   const balanced = clusterSpec.parse({ ...spec, endpoint: { kind: 'node-local' } });
-  const known = { record: buildTestRecord(balanced, 'standing'), scope: follow({ joining: new Set(['m3']) }) };
+  const known = { record: buildTestRecord(balanced, 'deployed'), scope: follow({ joining: new Set(['m3']) }) };
   const plan = planSite(assembleSite(balanced, clusterUid, buildAllFacts(balanced), buildTestBundle(balanced), known));
   expect(orderingOf(plan, 'node-local-balancer')).toEqual([
     ['w1', []],

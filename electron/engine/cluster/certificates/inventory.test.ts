@@ -18,7 +18,7 @@ const wanted: DesiredPki = {
   policy: { algorithm: 'ecdsa-p256', validity: spec.certificates.validity },
   clusterName: spec.name,
   endpoint: 'https://10.0.0.5:6443',
-  leaves: selectLeavesToIssue(clusterFromSpec(spec), new Set(), 'preparing'),
+  leaves: selectLeavesToIssue(clusterFromSpec(spec), new Set(), 'before-init'),
 };
 let pki: ClusterPki;
 let other: ClusterPki;

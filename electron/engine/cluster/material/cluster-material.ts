@@ -2,7 +2,8 @@ import { randomBytes } from 'node:crypto';
 import { join } from 'node:path';
 import { readdir, rm } from 'node:fs/promises';
 import type { LeafGroup } from '../../../../shared/cluster/certificates/leaf-groups.ts';
-import { type LeafStage, selectLeavesToIssue } from '../../../../shared/cluster/certificates/wanted-leaves.ts';
+import { selectLeavesToIssue } from '../../../../shared/cluster/certificates/wanted-leaves.ts';
+import type { DeploymentStage } from '../../../../shared/cluster/record.ts';
 import { type Finding, warning } from '../../../../shared/preflight/check.ts';
 import { encryptionKey, nodePkiNames, nodeSshKeyName, pkiNames } from '../../../../shared/model/pki-names.ts';
 import { type Problem, problem, ProblemError, throwAll } from '../../../../shared/problems/problem.ts';
@@ -71,7 +72,7 @@ export async function ensureClusterPki(context: PkiContext, now: Date, signal: A
   const { workspace, site } = context;
   const existing = await loadClusterPki(workspace);
   const joining = site.nodes.filter((node) => node.identity === undefined && node !== site.first);
-  const leaves = selectLeavesToIssue(site, new Set(joining.map(({ name }) => name)), leafStage(site), newGroups(site));
+  const leaves = selectLeavesToIssue(site, new Set(joining.map(({ name }) => name)), stageOf(site), newGroups(site));
   const pki = await ensurePki(existing, buildDesiredPki(context, leaves, now), now, signal);
   if (context.keyInUse !== undefined) pki.secrets[encryptionKey] = context.keyInUse;
   // taking back another copy's change needs a key too; if no master has one, no Secret is encrypted yet
@@ -130,11 +131,8 @@ export async function readParent(
 const newGroups = ({ scope }: Site): LeafGroup[] =>
   scope.kind === 'reconcile' && scope.settings.has('registry') ? ['registry'] : [];
 
-/** The stored values of a deployment's stage, relative to `kubeadm init`. */
-const stages = { beforeInit: 'preparing', initStarted: 'founding', deployed: 'standing' } as const;
-
-const leafStage = ({ scope }: Site): LeafStage =>
-  scope.kind === 'reconcile' ? stages.deployed : scope.initStarted ? stages.initStarted : stages.beforeInit;
+const stageOf = ({ scope }: Site): DeploymentStage =>
+  scope.kind === 'reconcile' ? 'deployed' : scope.initStarted ? 'init-started' : 'before-init';
 
 /** Saves new certificates and keys; they are synced to disk when the promise resolves. */
 export async function saveClusterPki(workspace: Workspace, pki: ClusterPki, existing: ClusterPki | undefined): Promise<void> {

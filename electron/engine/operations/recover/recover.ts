@@ -149,8 +149,6 @@ async function readAppliedSpec(operatorSpec: ClusterSpec, fleet: Fleet, signal: 
   return applied && withoutLogins(applied, operatorSpec);
 }
 
-const deployedAndRunning = 'standing';
-
 const isUid = (text: string): boolean => /^[0-9a-f]{32}$/.test(text);
 
 /** The cluster uid in the hosts' markers, which must agree. @throws {ProblemError} `recover.no-cluster`, `recover.several` */
@@ -166,7 +164,7 @@ function findClusterUid({ facts }: Observation): string {
 /** Rebuilds the record from the Node objects. @throws {ProblemError} `recover.not-standing`, `recover.unknown-nodes` */
 function rebuildRecord(uid: string, { observed, facts }: Observation, spec: ClusterSpec): ClusterRecord {
   const state = deriveClusterState(uid, undefined, observed);
-  const isRunning = state.kind === deployedAndRunning && answeringMasters(observed).length > 0;
+  const isRunning = state.kind === 'standing' && answeringMasters(observed).length > 0;
   if (!isRunning) throw new ProblemError(problem('recover.not-standing', { state: state.kind }));
   const objects = observed.hosts.flatMap(({ api }) => (api?.kind === 'answers' ? [api.nodes] : []))[0] ?? [];
   const isInSpec = (address: string) => spec.nodes.some((nodeSpec) => nodeAddressOf(nodeSpec) === address);
@@ -189,7 +187,7 @@ function rebuildRecord(uid: string, { observed, facts }: Observation, spec: Clus
   const uidAndRevision = observedUidAndRevision(observed);
   return {
     schema: recordSchema,
-    stage: deployedAndRunning,
+    stage: 'deployed',
     founder: bootstrapMaster,
     nodes,
     spec: memberSpec,

@@ -97,7 +97,7 @@ export async function syncWorkspace(
   const spec = withLocalSshSettings(applied ?? base.spec, currentSpec, extraHosts);
   return withHosts(spec, async (fleet, observation) => {
     // before `kubeadm init` the record has no identity that could stand in for a host's facts
-    if (base.stage === 'preparing') throwAll(fleet.unreachable);
+    if (base.stage === 'before-init') throwAll(fleet.unreachable);
     const run = await workspace.newRun();
     const merged = mustRebuildNodes ? withLiveNodes(uid, base, spec, observation) : { ...base, spec };
     const unknown = unknownGenerations(merged, replicas);
@@ -204,9 +204,15 @@ async function importMasterPki(
   const spec = { ...record.spec, nodes: record.spec.nodes.filter(({ name }) => identityOf(record, name)) };
   const masters = record.nodes.flatMap(({ name, master }) => (master ? [name] : []));
   if (!masters.some((name) => memberFacts.has(name))) throw new ProblemError(problem('recover.no-cluster', { hosts: masters }));
-  const site = assembleSite(spec, workspace.cluster.uid, record.stage === 'preparing' ? facts : memberFacts, noBundle.manifest, {
-    record,
-  });
+  const site = assembleSite(
+    spec,
+    workspace.cluster.uid,
+    record.stage === 'before-init' ? facts : memberFacts,
+    noBundle.manifest,
+    {
+      record,
+    },
+  );
   const known = { stored: await loadClusterPki(workspace, 'leave-out'), change: await readCaChange(workspace.dir) };
   const { pki: masterPki, change } = await readClusterPki(site, record, known, fleet, signal);
   const { certificates: storedCertificates = {}, secrets: storedSecrets = {} } = known.stored ?? {};

@@ -23,7 +23,7 @@ const wanted: DesiredPki = {
   policy: { algorithm, validity: spec.certificates.validity },
   clusterName: spec.name,
   endpoint: 'https://10.0.0.5:6443',
-  leaves: selectLeavesToIssue(clusterFromSpec(spec), new Set(['m2', 'm3', 'w1']), 'preparing'),
+  leaves: selectLeavesToIssue(clusterFromSpec(spec), new Set(['m2', 'm3', 'w1']), 'before-init'),
 };
 let before: ClusterPki;
 let after: ClusterPki;

@@ -37,7 +37,7 @@ beforeAll(async () => {
     {
       clusterName: spec.name,
       endpoint: 'https://10.0.0.5:6443',
-      leaves: selectLeavesToIssue(clusterFromSpec(spec), new Set(['w1']), 'preparing'),
+      leaves: selectLeavesToIssue(clusterFromSpec(spec), new Set(['w1']), 'before-init'),
       policy: { algorithm: 'ecdsa-p256', validity: spec.certificates.validity },
     },
     new Date('2026-01-02T03:04:05Z'),

@@ -18,11 +18,11 @@ const noneJoining = new Set<string>();
 const wanted: DesiredPki = {
   clusterName: 'harbour',
   endpoint: 'https://10.0.0.100:6443',
-  leaves: selectLeavesToIssue(cluster, joining, 'preparing'),
+  leaves: selectLeavesToIssue(cluster, joining, 'before-init'),
   policy: { ...defaultPolicy, algorithm: 'ecdsa-p256' },
 };
 /** The options of a resumed deployment with no node left to join. */
-const resumed: DesiredPki = { ...wanted, leaves: selectLeavesToIssue(cluster, noneJoining, 'founding') };
+const resumed: DesiredPki = { ...wanted, leaves: selectLeavesToIssue(cluster, noneJoining, 'init-started') };
 
 let pki: ClusterPki;
 beforeAll(async () => {
@@ -111,7 +111,7 @@ describe('an existing PKI', () => {
 
   test('gets new leaf certificates only for a host with a new address', async () => {
     const nodes = cluster.nodes.map((node) => (node.name === 'm2' ? { ...node, nodeAddress: '10.0.0.22' } : node));
-    const leaves = selectLeavesToIssue({ ...cluster, nodes }, noneJoining, 'founding');
+    const leaves = selectLeavesToIssue({ ...cluster, nodes }, noneJoining, 'init-started');
     const moved = await ensurePki(pki, { ...resumed, leaves }, now);
     expect(changes(pki, moved)).toEqual(
       ['peer', 'server'].flatMap((use) => [`pki.etcd.m2.${use}.crt`, `pki.etcd.m2.${use}.key`]),
@@ -123,7 +123,7 @@ describe('an existing PKI', () => {
     const apiServer = (source: ClusterPki, master: string) => source.certificates[pkiNames.apiServer(master).certificate];
     const later = await ensurePki(pki, resumed, after(350 * DAY));
     expect(apiServer(later, 'm1')).toBe(apiServer(pki, 'm1'));
-    const rejoining = { ...resumed, leaves: selectLeavesToIssue(cluster, new Set(['m2']), 'founding') };
+    const rejoining = { ...resumed, leaves: selectLeavesToIssue(cluster, new Set(['m2']), 'init-started') };
     const reissued = await ensurePki(pki, rejoining, after(350 * DAY));
     expect(apiServer(reissued, 'm2')).not.toBe(apiServer(pki, 'm2'));
     expect(apiServer(reissued, 'm1')).toBe(apiServer(pki, 'm1'));

@@ -198,7 +198,7 @@ describe("the certificates of a cluster with a company's CA", () => {
   const wanted: DesiredPki = {
     clusterName: 'harbour',
     endpoint: 'https://10.0.0.100:6443',
-    leaves: selectLeavesToIssue(clusterFromSpec(buildTestSpec({ masters: 1 })), new Set(['w1']), 'preparing'),
+    leaves: selectLeavesToIssue(clusterFromSpec(buildTestSpec({ masters: 1 })), new Set(['w1']), 'before-init'),
     policy,
   };
   let pki: ClusterPki;

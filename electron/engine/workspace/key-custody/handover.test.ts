@@ -105,7 +105,7 @@ describe('handing a workspace over to another operator', () => {
       host: 'm1',
       snapshot,
       etcd: { version: '3.6.5', revision: '9' },
-      record: buildTestRecord(buildTestSpec(), 'standing'),
+      record: buildTestRecord(buildTestSpec(), 'deployed'),
     };
     await saveBackupMetadata(workspace, metadata);
     await mkdir(backupFolder(workspace, '20260101-000000'));
@@ -143,7 +143,7 @@ describe('handing a workspace over to another operator', () => {
   test.each(['pki/pki.kubernetes-ca.crt', 'cluster.yaml', 'cluster-record.json', 'known_hosts', 'ca-change.json'])(
     'is refused if %s is damaged',
     async (name) => {
-      await saveRecord(workspace.dir, buildTestRecord(buildTestSpec(), 'standing'));
+      await saveRecord(workspace.dir, buildTestRecord(buildTestSpec(), 'deployed'));
       await writeFile(join(workspace.dir, name), Buffer.alloc(500), { mode: 0o600 });
       expect(await catchProblem(handOver())).toMatchObject({
         code: 'workspace.broken',

@@ -30,7 +30,7 @@ function plan(settings: object, existing?: readonly object[], { before = [] as o
       clusterUid,
       buildAllFacts(spec),
       bundle,
-      existing && { record: buildTestRecord(isChanged ? { ...spec, applications: [] } : spec, 'standing'), scope },
+      existing && { record: buildTestRecord(isChanged ? { ...spec, applications: [] } : spec, 'deployed'), scope },
     ),
     applicationAnswers: existing && [{ objects: parseStorageObjects(JSON.stringify({ items: existing })), errors: [] }],
   };

@@ -23,7 +23,7 @@ const crds = (addOnChoices.find(({ id }) => id === 'velero')?.manifests ?? []).m
 
 test('an apply of an unchanged spec stores the repository’s password, and tries the S3 key before it replaces the one in use', () => {
   const spec = clusterSpec.parse({ ...buildTestSpec(), applications: [velero] });
-  const known = { record: buildTestRecord(spec, 'standing'), scope: buildFollowScope() };
+  const known = { record: buildTestRecord(spec, 'deployed'), scope: buildFollowScope() };
   const bundle = buildTestBundle(spec, crds, [`${repository}:v1`, `${pluginRepository}:v1`]);
   const { steps } = planSite(assembleSite(spec, clusterUid, buildAllFacts(spec), bundle, known));
   expect(steps.find(({ id }) => id === 'applications/m1')?.resources).toMatchObject([
