@@ -7,8 +7,10 @@ import {
   memberStatus,
   nodeStatus,
 } from '../../shared/cluster/status.ts';
+import { type ClusterState, clusterState } from '../../shared/cluster/state.ts';
 import { healthFinding, healthReport } from '../../shared/cluster/health-report.ts';
 import type { Language } from '../../shared/model/language.ts';
+import { releasedStates } from '../../shared/model/released-states.ts';
 import { findingText } from '../../shared/health/problems/labels.ts';
 import { problem } from '../../shared/problems/problem-schema.ts';
 
@@ -18,9 +20,27 @@ const legacyMemberFields = {
 };
 const [responsive, unresponsive] = memberStatus.options;
 
+const [absent, , running, degraded, lockedOut, outage, ...conflicts] = clusterState.options;
+const releasedState = z.discriminatedUnion('kind', [
+  absent,
+  z.strictObject({ kind: z.literal(releasedStates['partly-deployed']), founded: z.boolean() }),
+  running.extend({ kind: z.literal(releasedStates.running) }),
+  degraded,
+  lockedOut,
+  outage.extend({ kind: z.literal(releasedStates.unresponsive) }),
+  ...conflicts,
+]);
+
+function toReleasedState(state: ClusterState): z.infer<typeof releasedState> {
+  if (state.kind === 'partly-deployed') return { kind: releasedStates[state.kind], founded: state.initStarted };
+  if (state.kind === 'running') return { kind: releasedStates[state.kind] };
+  return state.kind === 'unresponsive' ? { ...state, kind: releasedStates[state.kind] } : state;
+}
+
 /** The JSON line that `barque status --json` prints: the status, plus the fields that programs written for 0.1.0 read. */
 export const statusLine = clusterStatus.extend({
   type: z.literal('status'),
+  state: releasedState,
   health: healthReport
     .extend({
       findings: z
@@ -45,6 +65,7 @@ export function buildStatusLine(
   return {
     type: 'status',
     ...status,
+    state: toReleasedState(status.state),
     ...(report && {
       health: { ...report, findings: report.findings.map((one) => ({ ...one, ...findingText(one.problem, language) })) },
     }),

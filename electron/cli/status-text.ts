@@ -164,7 +164,7 @@ export function formatStatus(name: string, status: ClusterStatus, language: Lang
   const msg = messages[language];
   const stateKey = deriveDisplayState(status);
   // any other state says more than the verdict, such as that the cluster was shut down
-  const isRunning = ['standing', 'unhealthy', 'degraded'].includes(stateKey);
+  const isRunning = ['running', 'unhealthy', 'degraded'].includes(stateKey);
   const verdict = health && isRunning ? formatVerdict(health, language) : clusterStateLabels[language][stateKey];
   // `said`: the output of the hosts that explains an abnormal state
   const hostOutput = 'said' in state ? state.said : [];

@@ -5,18 +5,20 @@ import { dictionary } from './dictionary.ts';
 /** The meaning of a cluster state, and what can be done next. */
 type StateExplanation = readonly [means: string, next: string];
 
-/** 'standing' means running and 'silent' unresponsive; 'begun' and 'founded' are stages of an unfinished deployment. */
 const stateExplanations: Readonly<Record<DisplayState, StateExplanation>> = {
   absent: [
     'All hosts responded, and none has any of this cluster’s files.',
     'Deploy the cluster. If it was deployed before, its hosts have since been reset or reinstalled.',
   ],
-  begun: ['The deployment is incomplete. kubeadm init has not run yet.', 'Fix the reported problems, and resume the deployment.'],
-  founded: [
+  'partly-deployed': [
+    'The deployment is incomplete. kubeadm init has not run yet.',
+    'Fix the reported problems, and resume the deployment.',
+  ],
+  'init-started': [
     'The deployment is incomplete. kubeadm init has already started, so the cluster may contain data.',
     'Resume the deployment with the same settings.',
   ],
-  standing: ['All nodes are Ready, and every API server and etcd member responds.', 'There is nothing to do.'],
+  running: ['All nodes are Ready, and every API server and etcd member responds.', 'There is nothing to do.'],
   unhealthy: [
     'The API works, but a health check fails.',
     'Fix the problems shown below and on the Nodes page, then check again.',
@@ -39,7 +41,7 @@ const stateExplanations: Readonly<Record<DisplayState, StateExplanation>> = {
     'No API server accepts the credentials stored on the masters. The usual cause is expired certificates.',
     'Renew the certificates, and check the clocks of the hosts.',
   ],
-  silent: [
+  unresponsive: [
     'The cluster was deployed, but is unavailable: no API server responds, etcd has no quorum, or no master is reachable.',
     'Power on any masters and etcd hosts that are off. Inspect etcd, containerd and the kubelet on them, then check again. Do not deploy a new cluster.',
   ],
@@ -189,9 +191,9 @@ export const statusPageMessages = dictionary({
         '所有主机均已连接，但都没有本集群的 Kubernetes 或 etcd。',
         '可以部署。如果以前部署过，则这些主机之后已被重置或重装。',
       ],
-      begun: ['部署已开始，还没有完成，尚未执行 kubeadm init。', '修正问题后继续部署。'],
-      founded: ['部署已开始，还没有完成，已执行 kubeadm init，可能已有数据。', '使用相同的设置继续部署。'],
-      standing: ['所有节点均就绪，每个 API server 和 etcd 成员均有应答。', '无需处理。'],
+      'partly-deployed': ['部署已开始，还没有完成，尚未执行 kubeadm init。', '修正问题后继续部署。'],
+      'init-started': ['部署已开始，还没有完成，已执行 kubeadm init，可能已有数据。', '使用相同的设置继续部署。'],
+      running: ['所有节点均就绪，每个 API server 和 etcd 成员均有应答。', '无需处理。'],
       unhealthy: ['API 可用，但有健康检查未通过。', '处理下方及“节点”页面标出的异常，然后重新检查。'],
       'shut-down': ['集群已按顺序正常停止。', '请启动集群。'],
       'upgrade-paused': ['集群可用，但各节点的版本可能不一致。', '请继续升级。'],
@@ -199,7 +201,7 @@ export const statusPageMessages = dictionary({
       'etcd-full': ['etcd 数据库已达到配额。数据完好，但集群中无法进行任何更改。', '请整理 etcd 碎片。此时仍可备份。'],
       degraded: ['API 有应答，etcd 多数成员可用，但部分节点缺失、未就绪或无法连接。', '恢复这些节点，然后重新检查。'],
       'locked-out': ['没有 API server 接受 master 上的凭据，通常是证书已过期。', '为证书续期，并核对各主机的时钟。'],
-      silent: [
+      unresponsive: [
         '集群曾部署完成，但目前没有应答：没有 API server 应答、etcd 多数成员不可用，或未能连接任何 master。',
         '请启动已关机的 master 和 etcd 主机，检查其上的 etcd、containerd 和 kubelet，然后重新检查。不要重新部署。',
       ],

@@ -198,7 +198,7 @@ export function describeAdopted(
         componentsWithout(plane, []).quorum === 'unknown' && { quorum: 'yes' }),
     },
     hasNoQuorum:
-      status.state.kind === 'silent' &&
+      status.state.kind === 'unresponsive' &&
       !hosts.some(hasEtcdLeader) &&
       unfinished.every(({ problem: { params } }) => params['change'] !== 'data'),
     endpoints: [...addresses].map((address) => ({ address, holders: findHolders(address, masterFacts) })),

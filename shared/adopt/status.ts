@@ -28,13 +28,13 @@ function deriveState(cluster: DiscoveredCluster, at: number): ClusterState {
   if (!hosts.some(({ apiServer }) => apiServer?.ok)) {
     const certificates = hosts.filter(isMaster).flatMap((host) => host.certificates.filter(isInUse));
     const hasExpired = certificates.some(({ path, notAfter }) => notAfter <= at && !path.endsWith('/.kube/config'));
-    return { kind: hasExpired ? 'locked-out' : 'silent', said: [] };
+    return { kind: hasExpired ? 'locked-out' : 'unresponsive', said: [] };
   }
   const away = [
     ...unreachable.map(({ entry }) => ({ host: entry.name, how: 'unreached' as const })),
     ...hosts.flatMap((host) => [findUnavailability(cluster, host) ?? []].flat().map((how) => ({ host: host.entry.name, how }))),
   ];
-  return away.length === 0 ? { kind: 'standing' } : { kind: 'degraded', away };
+  return away.length === 0 ? { kind: 'running' } : { kind: 'degraded', away };
 }
 
 function describeMember(cluster: DiscoveredCluster, observed: ObservedHost): MemberStatus {

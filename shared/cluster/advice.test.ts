@@ -105,13 +105,13 @@ test('advises a repair first, even with the API down, and does not blame a maste
 test('advises only a start after a planned shutdown, and reports no outage', () => {
   const status = statusWith(stopped, { condition: { kind: 'shut-down', at }, backups: [] });
   expect([deriveDisplayState(status), adviceLines(status)]).toEqual(['shut-down', ['start']]);
-  expect(deriveDisplayState(statusWith(stopped))).toBe('silent');
+  expect(deriveDisplayState(statusWith(stopped))).toBe('unresponsive');
 });
 
 test('reports an outage even while a node replacement is unfinished', () => {
   const condition = { kind: 'replacement-unfinished' as const, nodes: ['m4'] };
   expect(deriveDisplayState(statusWith({}, { condition }))).toBe('replacement-unfinished');
-  expect(deriveDisplayState(statusWith(stopped, { condition }))).toBe('silent');
+  expect(deriveDisplayState(statusWith(stopped, { condition }))).toBe('unresponsive');
 });
 
 test.each([

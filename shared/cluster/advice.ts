@@ -61,7 +61,7 @@ export function recommendActions(status: ClusterStatus): Advice[] {
   const displayState = deriveDisplayState(status);
   if (displayState === 'shut-down') return [{ kind: 'start', nodes: [] }];
   const isUp = isWorking(state);
-  const isUnresponsive = displayState === 'silent';
+  const isUnresponsive = displayState === 'unresponsive';
   const areCredentialsRejected = displayState === 'locked-out';
   // an adopted cluster's hosts are replaced with the tool that installed it
   const lost = status.adopted ? new Set<string>() : lostHosts(status);

@@ -113,7 +113,7 @@ describe('applying a spec to a running cluster', () => {
       const record = interruptedJoin('master');
       const state = deriveClusterState(clusterUid, record, observed);
       expect([state, changesBetween({ spec: wanted, record, state, observed })]).toEqual([
-        { kind: 'standing' },
+        { kind: 'running' },
         { scope: { ...emptyScope, joining: new Set(['w2']), startedMembers: new Set(['w2']) }, refused: [] },
       ]);
     });

@@ -17,7 +17,7 @@ import { findMemberList, isListedMember, listLostJoiningMasters } from './etcd-l
 import { fitsQuota } from './health/etcd-space.ts';
 import { type ClusterRecord, identityOf, isHalfChanged, isRecorded, listJoiningNodes } from './record.ts';
 import { type Difference, diffSpecs } from './spec-differences.ts';
-import { type UnavailableNode, type ClusterState, isServing, isUnresponsive, unavailableNodes, wipedHosts } from './state.ts';
+import { type UnavailableNode, type ClusterState, isServing, unavailableNodes, wipedHosts } from './state.ts';
 import { etcdNodes, isControlPlane, wantsMember } from '../spec/roles.ts';
 
 /** What a plan may change. The plan leaves everything else untouched. */
@@ -66,9 +66,6 @@ const createScope = (initStarted: boolean, healthyMasters: Iterable<string> = []
   healthyMasters: new Set(healthyMasters),
 });
 
-/** Readable names for the stored values of `ClusterState.kind`. A state's `said` holds the evidence from the hosts. */
-const stateKinds = { partlyDeployed: 'begun', running: 'standing', unresponsive: 'silent' } as const;
-
 /**
  * Computes what must be done for the cluster to match the spec. Pure. Every changed setting is either applied or refused; a
  * setting that no code handles is refused. After a successful apply the result is empty.
@@ -78,18 +75,16 @@ export function changesBetween(situation: Situation): Changes {
   switch (state.kind) {
     case 'absent':
       return { scope: createScope(false), refused: [] };
-    case stateKinds.partlyDeployed: {
-      const { founded: initStarted } = state;
-      if (!initStarted)
+    case 'partly-deployed':
+      if (!state.initStarted)
         return { scope: createScope(false), refused: record ? refuseWipedMembers(situation.observed, record, false) : [] };
       return record === undefined ? refusedForMissingRecord : continueDeployment(situation, record);
-    }
-    case stateKinds.running:
+    case 'running':
     case 'degraded':
       return record === undefined ? refusedForMissingRecord : reconcileExisting(situation, record);
     case 'locked-out':
       return { scope: createScope(true), refused: [problem('cluster.locked-out', { said: state.said })] };
-    case stateKinds.unresponsive:
+    case 'unresponsive':
       if (record !== undefined && findBrokenSingleMaster(situation.observed, record) !== undefined)
         return reconcileExisting(situation, record);
       if (situation.observed.hosts.some(({ etcd }) => etcd?.hasLeader && etcd.alarms?.includes('NOSPACE')))
@@ -139,7 +134,7 @@ function reconcileExisting({ spec, state, observed, etcdVersion }: Situation, re
   const changed = new Set([...differences, ...partlyApplied].map(findChangePolicy));
   const settings = mutableSettings.filter((setting) => changed.has(setting));
   const nodeSettings = settings.filter(needsNodes);
-  const singleMaster = isUnresponsive(state) ? findBrokenSingleMaster(observed, record) : undefined;
+  const singleMaster = state.kind === 'unresponsive' ? findBrokenSingleMaster(observed, record) : undefined;
   const unreachable = singleMaster ? [singleMaster] : unavailableNodes(state);
   const unreachableWithReasons = unreachable.map(({ host, how: reason }) => `${host} ${reason}`);
   const isCausedByUnfinishedRun =
@@ -164,7 +159,7 @@ function reconcileExisting({ spec, state, observed, etcdVersion }: Situation, re
       skippedSteps: new Set(skippedSteps),
     },
     refused: [
-      ...(isUnresponsive(state) && !isCausedByUnfinishedRun ? [problem('cluster.silent', { said: state.said })] : []),
+      ...(state.kind === 'unresponsive' && !isCausedByUnfinishedRun ? [problem('cluster.silent', { said: state.said })] : []),
       ...[...wipedHosts(state), ...wipedWhileJoining].map((host) => problem('cluster.emptied', {}, { host })),
       ...refuseDeletedNodes(spec, record, registeredNodeNames(observed)),
       ...refuseRoleChanges(spec, record, observed),

@@ -18,8 +18,8 @@ const expired: Partial<HostView> = { api: { kind: 'refuses', said: 'x509: certif
 
 describe('the state of a cluster', () => {
   test.each<[string, ClusterState['kind'], Readonly<Record<string, Partial<HostView>>>, ClusterRecord | undefined]>([
-    ['with all nodes healthy', 'standing', {}, runningRecord],
-    ['whose record has no last observed state', 'standing', {}, { ...runningRecord, seen: undefined }],
+    ['with all nodes healthy', 'running', {}, runningRecord],
+    ['whose record has no last observed state', 'running', {}, { ...runningRecord, seen: undefined }],
     ['on empty hosts, before the first apply', 'absent', everywhere(emptyHost), undefined],
     ['with all hosts wiped', 'absent', everywhere(emptyHost), runningRecord],
     [
@@ -28,12 +28,17 @@ describe('the state of a cluster', () => {
       everywhere({ ...emptyHost, mark: clusterUid }),
       buildTestRecord(spec, 'before-init'),
     ],
-    ['whose API servers do not answer', 'silent', onMasters(apiDown), runningRecord],
-    ['with all masters unreachable', 'silent', onMasters(unreachable), runningRecord],
-    ['with wiped masters and an unreachable worker', 'silent', { ...everywhere(emptyHost), w1: unreachable }, runningRecord],
+    ['whose API servers do not answer', 'unresponsive', onMasters(apiDown), runningRecord],
+    ['with all masters unreachable', 'unresponsive', onMasters(unreachable), runningRecord],
+    [
+      'with wiped masters and an unreachable worker',
+      'unresponsive',
+      { ...everywhere(emptyHost), w1: unreachable },
+      runningRecord,
+    ],
     [
       'without etcd quorum',
-      'silent',
+      'unresponsive',
       onMasters({ etcd: { ...buildEtcdMember('m1', masters), hasLeader: false } }),
       runningRecord,
     ],
@@ -71,18 +76,26 @@ describe('the state of a cluster', () => {
 
   test('counts as bootstrapped if the record or any host shows that kubeadm has started', () => {
     const begun = { ...emptyHost, mark: clusterUid, signs: ['/var/lib/etcd/member'] };
-    expect(stateWith(everywhere(begun), buildTestRecord(spec, 'before-init'))).toEqual({ kind: 'begun', founded: false });
-    expect(stateWith(everywhere(begun), buildTestRecord(spec, 'init-started'))).toEqual({ kind: 'begun', founded: true });
+    expect(stateWith(everywhere(begun), buildTestRecord(spec, 'before-init'))).toEqual({
+      kind: 'partly-deployed',
+      initStarted: false,
+    });
+    expect(stateWith(everywhere(begun), buildTestRecord(spec, 'init-started'))).toEqual({
+      kind: 'partly-deployed',
+      initStarted: true,
+    });
     expect(
       stateWith({ ...everywhere(begun), m1: { ...begun, kubeadmStarted: true } }, buildTestRecord(spec, 'before-init')),
     ).toEqual({
-      kind: 'begun',
-      founded: true,
+      kind: 'partly-deployed',
+      initStarted: true,
     });
   });
 
   test('counts as deployed if any host shows that the deployment finished', () => {
-    expect(stateWith(onMasters({ ...apiDown, completed: true }), buildTestRecord(spec, 'init-started')).kind).toBe('silent');
+    expect(stateWith(onMasters({ ...apiDown, completed: true }), buildTestRecord(spec, 'init-started')).kind).toBe(
+      'unresponsive',
+    );
   });
 
   test.each<[string, string, Partial<HostView>]>([
@@ -121,7 +134,7 @@ describe('the state of a cluster', () => {
       hosts: [...observed.hosts, { host: 'w2', reached: true, signs: ['/etc/k0s'], completed: false, kubeadmStarted: false }],
     };
     expect(wider.nodes).toHaveLength(5);
-    expect(deriveClusterState(clusterUid, runningRecord, all).kind).toBe('standing');
+    expect(deriveClusterState(clusterUid, runningRecord, all).kind).toBe('running');
   });
 });
 

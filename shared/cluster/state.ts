@@ -20,42 +20,29 @@ export type UnavailableNode = z.infer<typeof unavailableNode>;
 const evidence = truncatedArray(1000, hostText(500));
 
 /**
- * The state of a cluster. Exactly one of these applies; `said` holds the evidence. The kinds and keys are stored names.
+ * The state of a cluster. Exactly one of these applies; `said` holds the evidence.
  * - `absent`: every host answered, and none has a trace of this cluster.
- * - `begun`: a deployment started and never finished. `founded` says whether `kubeadm init` has started, so there may be data.
- * - `standing`: the cluster is running, and all nodes are available.
+ * - `partly-deployed`: a deployment started and never finished. Once `kubeadm init` has started, there may be data.
+ * - `running`: it is deployed, and all nodes are available.
  * - `degraded`: the cluster is running, but the nodes in `away` are unavailable.
  * - `locked-out`: no API server accepts the masters' credentials, or certificates on the masters have expired. After a reboot
  * such masters run no API server that could even reject credentials.
- * - `silent`: it was deployed, and now has no quorum or no API, or all hosts are unreachable.
+ * - `unresponsive`: it was deployed, and now has no quorum or no API, or all hosts are unreachable.
  * - `split`: the masters disagree about which cluster it is, or its data is older than last observed.
  * - `foreign`: some of its hosts belong to another cluster.
  */
 export const clusterState = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('absent') }),
-  z.strictObject({ kind: z.literal('begun'), founded: z.boolean() }),
-  z.strictObject({ kind: z.literal('standing') }),
+  z.strictObject({ kind: z.literal('partly-deployed'), initStarted: z.boolean() }),
+  z.strictObject({ kind: z.literal('running') }),
   z.strictObject({ kind: z.literal('degraded'), away: z.array(unavailableNode).max(limits.nodes) }),
   z.strictObject({ kind: z.literal('locked-out'), said: evidence }),
-  z.strictObject({ kind: z.literal('silent'), said: evidence }),
+  z.strictObject({ kind: z.literal('unresponsive'), said: evidence }),
   z.strictObject({ kind: z.literal('split'), said: evidence }),
   z.strictObject({ kind: z.literal('foreign'), said: evidence }),
 ]);
 export type ClusterState = z.infer<typeof clusterState>;
 export type StateKind = ClusterState['kind'];
-
-const notDeployed: ClusterState = { kind: 'absent' };
-const partlyDeployed = (hasInitStarted: boolean): ClusterState => ({ kind: 'begun', founded: hasInitStarted });
-const running: ClusterState = { kind: 'standing' };
-const degraded = (unavailable: UnavailableNode[]): ClusterState => ({ kind: 'degraded', away: unavailable });
-const unauthorized = (errors: string[]): ClusterState => ({ kind: 'locked-out', said: errors });
-const unresponsive = (errors: string[]): ClusterState => ({ kind: 'silent', said: errors });
-const splitBrain = (conflicts: string[]): ClusterState => ({ kind: 'split', said: conflicts });
-const ownedByOtherCluster = (markers: string[]): ClusterState => ({ kind: 'foreign', said: markers });
-
-/** Whether a deployed cluster has no quorum or no API. */
-export const isUnresponsive = (state: ClusterState): state is Extract<ClusterState, { kind: 'silent' }> =>
-  state.kind === 'silent';
 
 /** The unavailable nodes of a running cluster. */
 export const unavailableNodes = (state: ClusterState): readonly UnavailableNode[] =>
@@ -92,34 +79,31 @@ export function deriveClusterState(uid: string, record: ClusterRecord | undefine
   const known = record === undefined ? hosts : hosts.filter(({ host }) => record.nodes.some(({ name }) => name === host));
   const foreignHosts = known.filter((host) => isForeignHost(uid, host));
   if (foreignHosts.length > 0)
-    return ownedByOtherCluster(
-      foreignHosts.map(({ host, mark: marker, signs: nodeFiles }) => `${host}: ${marker ?? nodeFiles.join(' ')}`),
-    );
+    return { kind: 'foreign', said: foreignHosts.map(({ host, mark, signs }) => `${host}: ${mark ?? signs.join(' ')}`) };
   const conflicts = listDataConflicts(known, record?.seen);
-  if (conflicts.length > 0) return splitBrain(conflicts);
+  if (conflicts.length > 0) return { kind: 'split', said: conflicts };
 
   const allReached = known.every((host) => host.reached);
-  const hasAnyTrace = known.some(hasClusterTrace);
+  if (allReached && !known.some(hasClusterTrace)) return { kind: 'absent' };
   const completed = isDeployed(record) || known.some((host) => host.completed);
   if (!completed) {
     const isBootstrapping = record?.stage === 'init-started';
-    const hasInitStarted = isBootstrapping || known.some((host) => host.kubeadmStarted || hasAnsweringApi(host));
-    if (allReached && !hasAnyTrace) return notDeployed;
-    return partlyDeployed(hasInitStarted);
+    const initStarted = isBootstrapping || known.some((host) => host.kubeadmStarted || hasAnsweringApi(host));
+    return { kind: 'partly-deployed', initStarted };
   }
-  if (allReached && !hasAnyTrace) return notDeployed;
 
   if (!known.some(hasAnsweringApi)) {
     const refusals = known.flatMap(({ host, api, expired = [] }) => {
       const errors = api?.kind === 'refuses' ? [api.said] : expired.map((path) => `${path} x509: certificate has expired`);
       return errors.map((one) => `${host}: ${one}`);
     });
-    return refusals.length > 0 ? unauthorized(refusals) : unresponsive(describeOutage(known));
+    return refusals.length > 0 ? { kind: 'locked-out', said: refusals } : { kind: 'unresponsive', said: describeOutage(known) };
   }
   const members = known.flatMap(({ etcd }) => (etcd === undefined ? [] : [etcd]));
-  if (members.length > 0 && !members.some((member) => member.hasLeader)) return unresponsive(describeOutage(known));
+  if (members.length > 0 && !members.some((member) => member.hasLeader))
+    return { kind: 'unresponsive', said: describeOutage(known) };
   const unavailable = findUnavailableNodes(known, record?.nodes ?? []);
-  return unavailable.length === 0 ? running : degraded(unavailable);
+  return unavailable.length === 0 ? { kind: 'running' } : { kind: 'degraded', away: unavailable };
 }
 
 const describeOutage = (hosts: readonly HostView[]): string[] =>

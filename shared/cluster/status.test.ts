@@ -50,7 +50,7 @@ describe('the cluster status', () => {
 
   test('is healthy if every component works', () => {
     const status = statusWith();
-    expect(status).toMatchObject({ state: { kind: 'standing' }, vip: { holders: ['m1'] } });
+    expect(status).toMatchObject({ state: { kind: 'running' }, vip: { holders: ['m1'] } });
     expect(status.etcd.map((member) => [member.host, member.state])).toEqual(masters.map((host) => [host, 'healthy']));
     expect(status.etcdDisks).toEqual([{ host: 'm1', free: 50e9, size: 80e9 }]);
     expect(isHealthy(status)).toBe(true);
@@ -115,7 +115,7 @@ describe('the status of etcd’s database', () => {
       expect([isHealthy(status), deriveDisplayState(status)]).toEqual([false, 'etcd-full']);
       expect(etcdWarnings(status).map(({ code }) => code)).toEqual(['etcd.nospace']);
       // the states that allow a backup and a defragmentation
-      expect(['standing', 'degraded', 'silent']).toContain(status.state.kind);
+      expect(['running', 'degraded', 'unresponsive']).toContain(status.state.kind);
     },
   );
 

@@ -339,31 +339,27 @@ export function etcdWarnings({ etcd }: Pick<ClusterStatus, 'etcd'>): Problem[] {
 /** Whether the health check found no faults; recommendations do not count. */
 export const isHealthy = ({ health }: Pick<ClusterStatus, 'health'>): boolean => health?.verdict === 'healthy';
 
-/** Readable names for the stored cluster states that this file tests for. */
-const stateKinds = { partlyDeployed: 'begun', running: 'standing', degraded: 'degraded', unresponsive: 'silent' } as const;
-
 /** Whether the API answers and etcd has quorum. */
-export const isWorking = ({ kind }: ClusterStatus['state']): boolean =>
-  kind === stateKinds.running || kind === stateKinds.degraded;
+export const isWorking = ({ kind }: ClusterStatus['state']): boolean => kind === 'running' || kind === 'degraded';
 
 /** The state shown to the operator. It refines `StateKind` where different actions are needed. */
 export type DisplayState =
-  StateKind | 'founded' | 'unhealthy' | 'etcd-full' | 'shut-down' | 'upgrade-paused' | 'replacement-unfinished';
+  StateKind | 'init-started' | 'unhealthy' | 'etcd-full' | 'shut-down' | 'upgrade-paused' | 'replacement-unfinished';
 
 /**
- * `founded`: partly deployed, but `kubeadm init` has run, so there may be data. `unhealthy`: running with faults. `etcd-full`:
+ * `init-started`: partly deployed after `kubeadm init`, so there may be data. `unhealthy`: running with faults. `etcd-full`:
  * all members report NOSPACE, which also explains unresponsive API servers and NotReady nodes.
  */
 export function deriveDisplayState(status: ClusterStatus): DisplayState {
   const { state, condition } = status;
-  if (state.kind === stateKinds.partlyDeployed && state.founded) return 'founded';
+  if (state.kind === 'partly-deployed' && state.initStarted) return 'init-started';
   const isFull = status.etcd.length > 0 && status.etcd.every((member) => alarmsOf(member).includes('NOSPACE'));
-  const isUnresponsive = state.kind === stateKinds.unresponsive;
+  const isUnresponsive = state.kind === 'unresponsive';
   if (isFull && (isWorking(state) || isUnresponsive)) return 'etcd-full';
   if (condition?.kind === 'shut-down' && isUnresponsive) return condition.kind;
   if (isWorking(state) && (condition?.kind === 'upgrade-paused' || condition?.kind === 'replacement-unfinished'))
     return condition.kind;
-  return state.kind === stateKinds.running && !isHealthy(status) ? 'unhealthy' : state.kind;
+  return state.kind === 'running' && !isHealthy(status) ? 'unhealthy' : state.kind;
 }
 
 /** The oldest version among the nodes, and the last day of its upstream support; undefined if either is unknown. */

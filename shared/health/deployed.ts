@@ -3,7 +3,7 @@ import { chooseLineage, describeLineages, findMemberList, listLineages, listServ
 import { allOf, type Answer } from '../cluster/health-report.ts';
 import { isLeftBehind } from '../cluster/left-behind.ts';
 import type { ClusterRecord } from '../cluster/record.ts';
-import { deriveClusterState, isUnresponsive, wipedHosts, withoutControlPlanes } from '../cluster/state.ts';
+import { deriveClusterState, wipedHosts, withoutControlPlanes } from '../cluster/state.ts';
 import { type ClusterStatus, endpointHostStatuses, isWorking, deriveDisplayState } from '../cluster/status.ts';
 import { resolveEndpoint } from '../components/chosen.ts';
 import type { EtcdMember, HostView, KubeNode, Observed } from '../model/observed.ts';
@@ -175,7 +175,7 @@ function describeDeployed(examination: Examination): Evidence & { readonly compo
     nodeObjects,
     readyNodes,
     plane,
-    hasNoQuorum: isUnresponsive(status.state) && !views.some(({ etcd }) => etcd?.hasLeader) && !isRestoring,
+    hasNoQuorum: status.state.kind === 'unresponsive' && !views.some(({ etcd }) => etcd?.hasLeader) && !isRestoring,
     endpoints: [{ address: spec.endpoint.address, holders: status.vip?.holders ?? [] }],
     deadEndpoints: when(isEndpointDown(examination), () => ({ address: `${spec.endpoint.address}:${spec.endpoint.port}` })),
     meantForPods: new Set(untainted.flatMap(({ name, roles }) => (roles.includes('worker') ? [name] : []))),

@@ -19,23 +19,13 @@ import type { ClusterCondition } from '../cluster/condition.ts';
 import type { UnfinishedTraits } from './unfinished/declaration.ts';
 import type { RunEvent } from './run/event.ts';
 import type { ControlPlaneRoles } from '../spec/roles.ts';
+import { releasedStates } from '../model/released-states.ts';
 
 /**
  * Whether an operation begins with a backup. `required`: it is refused without one. `if-etcd-answers`: the same, unless no etcd
  * member answers. `if-possible`: a missing backup is only a warning.
  */
 export type BackupPolicy = 'required' | 'if-etcd-answers' | 'if-possible' | 'none';
-
-/** The cluster states in which an operation can run. The values are their stored names. */
-export const states = {
-  absent: 'absent',
-  partlyDeployed: 'begun',
-  running: 'standing',
-  degraded: 'degraded',
-  credentialsRejected: 'locked-out',
-  unresponsive: 'silent',
-  dataDiverged: 'split',
-} as const satisfies Readonly<Record<string, StateKind>>;
 
 /** An existing cluster as it was just observed. */
 export interface ObservedCluster extends Omit<Site, 'bundle' | 'scope'> {
@@ -236,4 +226,4 @@ export const engineOperation = <S extends RequestSchema>(
 
 /** The refusal of an operation that the cluster's state does not allow. */
 export const refusalInState = (operation: string, { en, zh }: Readonly<Record<Language, Titles>>, state: StateKind): Problem =>
-  problem('cluster.not-now', { operation, state, en: en.name, zh: zh.name });
+  problem('cluster.not-now', { operation, state: releasedStates[state], en: en.name, zh: zh.name });

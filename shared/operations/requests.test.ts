@@ -1,4 +1,6 @@
 import { expect, test } from 'vitest';
+import { explain } from '../problems/problem.ts';
+import { refusalInState } from './operation.ts';
 import * as operations from './operations.ts';
 import { allOperations, isAllowedInState, withoutBackup } from './requests.ts';
 import { stepKinds, stepLabel } from './step-kinds.ts';
@@ -13,12 +15,22 @@ test("only a fetch, repair and restore may run on a split etcd cluster, and no o
   expect(names.filter((name) => isAllowedInState('foreign', name))).toEqual([]);
 });
 
-test.each(['standing', 'degraded', 'silent'] as const)(
+test.each(['running', 'degraded', 'unresponsive'] as const)(
   'allows backup and defragmentation in the state %s, which a full etcd can cause',
   (state) => {
     expect([isAllowedInState(state, 'back-up'), isAllowedInState(state, 'defrag')]).toEqual([true, true]);
   },
 );
+
+test.each([
+  ['partly-deployed', 'begun', 'deployment incomplete'],
+  ['running', 'standing', 'healthy'],
+  ['unresponsive', 'silent', 'unavailable'],
+] as const)('a refusal in the state %s has the parameter %s, as in 0.5.0', (state, released, label) => {
+  const refusal = refusalInState('defrag', operations.defrag.titles, state);
+  expect(refusal.params).toMatchObject({ state: released });
+  expect(explain(refusal, 'en').found).toBe(`cluster state: ${label}`);
+});
 
 test('withoutBackup sets skipBackup only on requests that support it', () => {
   expect(withoutBackup({ operation: 'reset' })).toEqual({ operation: 'reset', skipBackup: true });

@@ -1,4 +1,5 @@
 import { kind, list } from './define.ts';
+import type { ReleasedState } from '../model/released-states.ts';
 
 /** Problems with rebuilding a lost workspace (the local directory with a cluster's spec and keys) from the running cluster. */
 export const recoverProblems = {
@@ -48,7 +49,7 @@ export const recoverProblems = {
     }),
   }),
   // the cluster is not running
-  'recover.not-standing': kind<{ state: string }>({
+  'recover.not-standing': kind<{ state: ReleasedState }>({
     retry: true,
     en: (p) => ({
       what: 'A workspace can only be recovered from a running cluster',

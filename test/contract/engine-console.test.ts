@@ -45,7 +45,7 @@ test('discarding pending changes restores a deleted node, even if the draft is i
   expect((await engine.api['clusters.pending']({ dir }, signal)).isInvalid).toBe(true);
   await engine.api['clusters.discard']({ dir }, signal);
   expect(await engine.api['clusters.pending']({ dir }, signal)).toMatchObject({ changes: [], isInvalid: false });
-  expect(await readClusterState()).toBe('standing');
+  expect(await readClusterState()).toBe('running');
 });
 
 test('apply stores a new certificate validity although it changes no host', { timeout }, async () => {
@@ -82,6 +82,6 @@ test(
     await expect.poll(readClusterState, { timeout }).not.toBe('shut-down');
     expect((await engine.api['clusters.open']({ dir }, signal)).condition).toBeUndefined();
     await engine.api['practice.inject'](host, signal);
-    expect(await readClusterState()).toBe('silent');
+    expect(await readClusterState()).toBe('unresponsive');
   },
 );

@@ -38,7 +38,7 @@ test('a lost master comes before failing pods, pending settings and a backup', (
 test('without a quorum, the survivor comes before an unfinished operation, a repair and a start', () => {
   const lostQuorum = buildFinding(problem('health.quorum-lost', { lost: ['m1', 'm2'], survivors: ['m3'] }));
   const status = withFindings(healthy, lostQuorum, lostMaster, stoppedKubelet, unfinished('renew', 'certificates'));
-  expect(steps({ ...status, state: { kind: 'silent', said: [] } })[0]).toEqual({ kind: 'restore', nodes: ['m1', 'm2'] });
+  expect(steps({ ...status, state: { kind: 'unresponsive', said: [] } })[0]).toEqual({ kind: 'restore', nodes: ['m1', 'm2'] });
 });
 
 test('failing pods are something to do in a healthy cluster', () =>
@@ -90,13 +90,13 @@ test('without a current status no operation is recommended', () => {
 });
 
 test('an unfinished deployment leads to its run', () => {
-  const begun: ClusterStatus = { ...healthy, health: undefined, state: { kind: 'begun', founded: true } };
+  const begun: ClusterStatus = { ...healthy, health: undefined, state: { kind: 'partly-deployed', initStarted: true } };
   expect([kinds(begun, failedRun('deploy')), kinds({ ...begun, state: { kind: 'absent' } })]).toEqual([['run'], ['deploy']]);
 });
 
 test('hosts with new addresses are moved before the cluster is started', () => {
   const moved = withFindings(healthy, buildFinding({ code: 'health.host-moved', params: {}, host: 'm1' }));
-  expect(kinds({ ...moved, state: { kind: 'silent', said: [] }, condition: { kind: 'shut-down', at: 0 } })).toEqual([
+  expect(kinds({ ...moved, state: { kind: 'unresponsive', said: [] }, condition: { kind: 'shut-down', at: 0 } })).toEqual([
     'move',
     'start',
   ]);

@@ -28,5 +28,5 @@ test('counts faults, the nodes that have them, failing workloads and advice, eac
 
 test('a cluster that was shut down has no counts', () => {
   const status = withFindings(healthy, buildFinding(problem('health.cluster-state', { state: 'shut-down' })));
-  expect(shown({ ...status, state: { kind: 'silent', said: [] }, condition: { kind: 'shut-down', at: 0 } }, 3)).toEqual([]);
+  expect(shown({ ...status, state: { kind: 'unresponsive', said: [] }, condition: { kind: 'shut-down', at: 0 } }, 3)).toEqual([]);
 });

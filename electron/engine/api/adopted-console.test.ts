@@ -40,7 +40,7 @@ test('it is in the one list, also with only the assessment that release 0.4.0 ke
 test('it has a status, failures, a node’s details and logs', async () => {
   const { api, dir } = await adopted();
   expect(await first(api['status.look']({ dir }, signal))).toMatchObject({
-    status: { state: { kind: 'standing' }, etcd: { length: 3 }, health: { availability: { state: 'working' }, tolerates: 0 } },
+    status: { state: { kind: 'running' }, etcd: { length: 3 }, health: { availability: { state: 'working' }, tolerates: 0 } },
   });
   expect(await first(api['diagnostics.failures']({ dir, via: 'master-2' }, signal))).toMatchObject({ failures: { pods: [] } });
   expect(await first(api['status.node']({ dir, node: 'worker-1', via: 'master-1' }, signal))).toMatchObject({

@@ -5,7 +5,7 @@ import { type ClusterObserver, pollsUntilRetry, pauseAfter, Watch } from './watc
 
 const statusWith = (...problems: Problem[]): ClusterStatus => ({
   at: 0,
-  state: { kind: 'standing' },
+  state: { kind: 'running' },
   hosts: [],
   etcd: [],
   apiServers: [],

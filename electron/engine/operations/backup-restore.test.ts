@@ -109,13 +109,13 @@ describe.each(['external', 'stacked'] as const)('a restore, with %s etcd,', (top
     for (const master of masters) practice.onHost(master).emptyDirectory('/var/lib/etcd');
     for (const master of masters) practice.onHost(master).cutPower();
     for (const master of masters) await practice.onHost(master).start();
-    expect(['silent', 'split']).toContain((await practice.readState(spec)).kind);
+    expect(['unresponsive', 'split']).toContain((await practice.readState(spec)).kind);
     const end = await practice.operate(
       { operation: 'restore', backup: name, requestedAt: '20260201-000000', cluster: 'practice' },
       { spec },
     );
     expect(end).toMatchObject({ outcome: 'success', problems: [] });
-    expect(await practice.readState(spec)).toEqual({ kind: 'standing' });
+    expect(await practice.readState(spec)).toEqual({ kind: 'running' });
     const after = await readClusterView(practice, 'master-2');
     expect([after?.uid, after?.namespaces]).toEqual([before?.uid, before?.namespaces]);
   });
@@ -139,7 +139,7 @@ describe.each(['external', 'stacked'] as const)('a restore, with %s etcd,', (top
     expect((await practice.operate(request, { spec, onPlanned, observer, signal: killed.signal })).outcome).toBe('cancelled');
     expect(await practice.operate(request, { spec })).toMatchObject({ outcome: 'success', problems: [] });
     expect(warningCodes).toContain('restore.cluster-anew');
-    expect(await practice.readState(spec)).toEqual({ kind: 'standing' });
+    expect(await practice.readState(spec)).toEqual({ kind: 'running' });
     const after = await readClusterView(practice, 'master-2');
     expect([after?.uid, after?.namespaces]).toEqual([before?.uid, before?.namespaces]);
     expect((await practice.deploy({ spec })).changes).toBe(0);
@@ -176,7 +176,7 @@ test('a restore is refused while the members use another data directory, and wor
       host.writeFile('/etc/etcd/etcd.env', host.readFile('/etc/etcd/etcd.env')?.replace(from, to) ?? '');
       await host.start();
     }
-    await vi.waitFor(async () => expect(await practice.readState(spec)).toEqual({ kind: 'standing' }), { timeout: 20_000 });
+    await vi.waitFor(async () => expect(await practice.readState(spec)).toEqual({ kind: 'running' }), { timeout: 20_000 });
   };
   expect((await practice.operate({ operation: 'back-up', name }, { spec })).problems).toEqual([]);
   await kubectl(practice, 'master-1', 'delete', 'namespace', 'sentinel');
@@ -201,5 +201,5 @@ test('re-registers a node that joined after the backup when that backup is resto
   expect((await practice.deploy({ spec })).result).toMatchObject(success);
   const restore = { operation: 'restore', backup: name, requestedAt: '20260201-000000', cluster: spec.name } as const;
   expect(await practice.operate(restore, { spec })).toMatchObject(success);
-  expect(await practice.readState(spec)).toEqual({ kind: 'standing' });
+  expect(await practice.readState(spec)).toEqual({ kind: 'running' });
 });

@@ -51,6 +51,7 @@ import { type PrepareContext, type PreparedRun, withSummary } from './prepared-r
 import { withEndpointHosts } from '../../../shared/spec/endpoint-hosts.ts';
 import { probeEndpointHosts } from '../cluster/endpoint-hosts.ts';
 import { type HostQuery, type QueryResultLookup, indexQueryResults } from '../../../shared/operations/queries.ts';
+import { releasedStates } from '../../../shared/model/released-states.ts';
 import { namedSecretReader } from '../cluster/material/named-secrets.ts';
 
 /** In the engine, a planner may ask the hosts questions that depend on the answers to its queries. */
@@ -199,7 +200,9 @@ export async function prepareClusterOperation<Request extends AnyRequest, Planne
         !allowedIn.includes(currentKind) ||
         (currentKind !== state.kind && planner.toleratesClusterState?.(currentKind, request) !== true)
       )
-        throw new ProblemError(problem('cluster.changed-meanwhile', { was: state.kind, is: currentKind }));
+        throw new ProblemError(
+          problem('cluster.changed-meanwhile', { was: releasedStates[state.kind], is: releasedStates[currentKind] }),
+        );
     },
     cleanup: [...snapshotCleanup(backup.steps), ...(intent.cleanup ?? [])],
     leavesOtherData: operation.readOnly === true && state.kind === 'split',

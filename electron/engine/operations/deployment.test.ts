@@ -109,7 +109,7 @@ describe('planning an apply to an existing cluster', () => {
 
   it('plans only the tests, and no change to running components', async () => {
     const { state, plan } = (await operator.prepare({ spec })).deployment;
-    expect(state).toEqual({ kind: 'standing' });
+    expect(state).toEqual({ kind: 'running' });
     expect(new Set(plan.steps.map(({ phase }) => phase))).toEqual(new Set(['verify']));
   });
 

@@ -211,7 +211,7 @@ it.each(rows)('%s despite an interruption after every step: %s etcd', async (_, 
     expect([await practice.readState(all), record]).toEqual([{ kind: 'absent' }, undefined]);
     return;
   }
-  expect(await practice.readState(spec)).toEqual({ kind: 'standing' });
+  expect(await practice.readState(spec)).toEqual({ kind: 'running' });
   expect(record?.nodes.map(({ name, joined }) => joined && name).sort()).toEqual(names);
   for (const { name } of spec.nodes.filter(({ roles }) => roles.includes('master'))) {
     const shown = await readClusterView(practice, name);

@@ -28,14 +28,14 @@ describe.each(['external', 'stacked'] as const)('with %s etcd,', (topology) => {
   test('a restore leaves out two masters with wiped disks, which can then be replaced', async () => {
     const { spec, before } = await setUpCluster(topology);
     for (const host of ['master-1', 'master-3']) await practice.onHost(host).reinstall();
-    expect(await practice.readState(spec)).toMatchObject({ kind: 'silent' });
+    expect(await practice.readState(spec)).toMatchObject({ kind: 'unresponsive' });
     expect(await practice.operate(restore, { spec })).toMatchObject({
       ...success,
       problems: [{ code: 'restore.replace-masters' }],
     });
     for (const host of ['master-1', 'master-3']) expect(await practice.operate(replaced(host), { spec })).toMatchObject(success);
     expect((await practice.deploy({ spec })).result).toMatchObject(success);
-    expect(await practice.readState(spec)).toEqual({ kind: 'standing' });
+    expect(await practice.readState(spec)).toEqual({ kind: 'running' });
     const after = await readClusterView(practice, 'master-3');
     expect([after?.uid, after?.namespaces]).toEqual([before?.uid, before?.namespaces]);
   });

@@ -79,7 +79,7 @@ it.each(['external', 'stacked'] as const)(
     expect(steps.slice(0, 2)).toEqual(['run-command/worker-1', 'reboot/worker-1']);
     expect(steps.toSorted()).toEqual(spec.nodes.flatMap(({ name }) => [`reboot/${name}`, `run-command/${name}`]).toSorted());
     expect((await practice.run('master-2', 'test', '-f', '/root/patched')).status).toBe(0);
-    expect([await cordonedNodes(), (await practice.readState(spec)).kind]).toEqual([[], 'standing']);
+    expect([await cordonedNodes(), (await practice.readState(spec)).kind]).toEqual([[], 'running']);
   },
 );
 

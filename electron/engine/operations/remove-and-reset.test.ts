@@ -121,7 +121,7 @@ describe('removing a master', () => {
       const rest = { ...spec, nodes: spec.nodes.filter(({ name }) => name !== 'master-1') };
       expect(await practice.deploy({ spec: rest })).toMatchObject({ result: { outcome: 'success' }, changes: 0 });
       expect((await practice.deploy({ spec })).result).toMatchObject({ outcome: 'success', problems: [] });
-      expect(await practice.readState(spec)).toEqual({ kind: 'standing' });
+      expect(await practice.readState(spec)).toEqual({ kind: 'running' });
     },
   );
 
@@ -136,7 +136,7 @@ describe('removing a master', () => {
     await setUpCluster(3, 0);
     practice.onHost('master-1').cutPower();
     expect(await practice.operate({ ...removal('master-1'), gone: true })).toMatchObject({ outcome: 'success', problems: [] });
-    expect(await practice.readState({ ...practice.spec, nodes: practice.spec.nodes.slice(1) })).toEqual({ kind: 'standing' });
+    expect(await practice.readState({ ...practice.spec, nodes: practice.spec.nodes.slice(1) })).toEqual({ kind: 'running' });
   });
 });
 
@@ -213,7 +213,7 @@ describe('replacing a master', () => {
     expect(await practice.operate(replaced('master-1'), { spec })).toMatchObject({ outcome: 'success', problems: [] });
     expect(await practice.workspace.readSpec()).toContain('master-1');
     expect((await practice.deploy({ spec })).result).toMatchObject({ outcome: 'success', problems: [] });
-    expect(await practice.readState(spec)).toEqual({ kind: 'standing' });
+    expect(await practice.readState(spec)).toEqual({ kind: 'running' });
   });
 
   it('joins a different host as the replacement, and stays healthy when the old host comes back', async () => {
@@ -224,7 +224,7 @@ describe('replacing a master', () => {
     await practice.operate(replaced('master-3'), { spec });
     expect((await practice.deploy({ spec })).result).toMatchObject({ outcome: 'success', problems: [] });
     await practice.onHost('master-3').start();
-    expect(await practice.readState(spec)).toEqual({ kind: 'standing' });
+    expect(await practice.readState(spec)).toEqual({ kind: 'running' });
     // the old host still receives VRRP adverts, so it does not claim the VIP
     for (const host of ['master-1', 'master-2', 'master-4']) expect(keepalivedConfigOn(host)).toContain(addressOf('master-3'));
     expect(await refusals(practice.deploy())).toContain('cluster.left-before master-3');
@@ -239,7 +239,7 @@ describe('replacing a master', () => {
     const spec = { ...practice.spec, nodes: [first, second, { ...fourth, name: third.name }] };
     expect(await practice.operate(replaced('master-3'), { spec })).toMatchObject({ outcome: 'success', problems: [] });
     expect((await practice.deploy({ spec })).result).toMatchObject({ outcome: 'success', problems: [] });
-    expect(await practice.readState(spec)).toEqual({ kind: 'standing' });
+    expect(await practice.readState(spec)).toEqual({ kind: 'running' });
   });
 
   it('removes the old node only once the new host answers and passes preflight', async () => {

@@ -45,9 +45,9 @@ describe('a cluster that is shut down', () => {
       expect([...kinds].slice(-3)).toEqual(['stop-workloads', 'stop-system-pods', 'stop-etcd']);
       expect(await listBackups(practice.workspace)).toHaveLength(1);
       expect(await listRunningComponents(practice)).toEqual([]);
-      expect(await practice.readState(spec)).toMatchObject({ kind: 'silent' });
+      expect(await practice.readState(spec)).toMatchObject({ kind: 'unresponsive' });
       expect(await practice.operate(start, { spec })).toMatchObject({ outcome: 'success', problems: [] });
-      expect(await practice.readState(spec)).toEqual({ kind: 'standing' });
+      expect(await practice.readState(spec)).toEqual({ kind: 'running' });
       expect(await readClusterView(practice, 'master-2')).toEqual(before);
     },
   );
@@ -58,7 +58,7 @@ describe('a cluster that is shut down', () => {
     const hosts = practice.hosts.all.map(({ name }) => practice.onHost(name)).reverse();
     for (const host of hosts) host.cutPower();
     for (const host of hosts) await host.start();
-    await expect.poll(() => practice.readState(), { timeout: 10_000 }).toEqual({ kind: 'standing' });
+    await expect.poll(() => practice.readState(), { timeout: 10_000 }).toEqual({ kind: 'running' });
     // start then has nothing to change, and only runs the tests
     const { kinds, observer } = recordChangedKinds();
     expect(await practice.operate(start, { observer })).toMatchObject({ outcome: 'success', problems: [] });
@@ -131,7 +131,7 @@ describe('powered-off hosts', () => {
       'master-3,worker-1',
       'worker-1',
     ]);
-    expect(await practice.readState()).toEqual({ kind: 'standing' });
+    expect(await practice.readState()).toEqual({ kind: 'running' });
   });
 
   it('are powered off by a timer on request, after everything has stopped', async () => {

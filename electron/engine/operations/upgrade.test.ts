@@ -64,7 +64,7 @@ it.each(['external', 'stacked'] as const)(
         staging.push(event.type);
     };
     expect(await upgrade('1.37.3', { observer })).toMatchObject(success);
-    expect(await versions()).toEqual({ state: 'standing', controlPlane: ['1.37.3'], etcd: ['3.7.0'], kubelets: ['v1.37.3'] });
+    expect(await versions()).toEqual({ state: 'running', controlPlane: ['1.37.3'], etcd: ['3.7.0'], kubelets: ['v1.37.3'] });
     expect(staging, 'one master at a time').toEqual(masters.flatMap(() => ['step-started', 'step-finished']));
     const perMaster = (...all: string[]) => all.flatMap((version) => [version, version, version]);
     expect(stepVersions(steps, 'upgrade-control-plane')).toEqual(perMaster('1.35.12', '1.36.8', '1.37.3'));
@@ -131,7 +131,7 @@ it.each(['upgrade-control-plane', 'upgrade-etcd', 'drain', 'upgrade-node', 'upgr
       /^operation\.unfinished(,upgrade\.unfinished)*$/,
     );
     expect(await upgrade('1.37.3')).toMatchObject(success);
-    expect(await versions()).toEqual({ state: 'standing', controlPlane: ['1.37.3'], etcd: ['3.7.0'], kubelets: ['v1.37.3'] });
+    expect(await versions()).toEqual({ state: 'running', controlPlane: ['1.37.3'], etcd: ['3.7.0'], kubelets: ['v1.37.3'] });
     const { output } = await practice.run(
       'master-1',
       `${layout.bin}/kubectl`,
@@ -174,7 +174,7 @@ it('rolls back a master whose API server cannot start, stops there, and still al
     [],
     ['1.35.12'],
   ]);
-  expect(await versions()).toMatchObject({ state: 'standing', controlPlane: ['1.34.4'] });
+  expect(await versions()).toMatchObject({ state: 'running', controlPlane: ['1.34.4'] });
   expect((await practice.deploy({ spec })).result).toMatchObject(success);
   expect(await upgrade('1.35.12')).toMatchObject(success);
 });
@@ -202,7 +202,7 @@ it('resumes a paused upgrade with corrected settings, after removing a master th
   const apply = { operation: 'deploy', bundle: await buildBundle('1.36.8'), accepted: [] } satisfies AnyRequest;
   spec = withVersion(spec, '1.36.8');
   expect(await practice.operate(apply, { spec })).toMatchObject(success);
-  expect(await versions()).toMatchObject({ state: 'standing', controlPlane: ['1.36.8'] });
+  expect(await versions()).toMatchObject({ state: 'running', controlPlane: ['1.36.8'] });
 });
 
 it('manual edits block an upgrade, but a static pod manifest that a repair restored does not', async () => {

@@ -64,7 +64,7 @@ it('refuses an operation while a master renews its certificates, and names that 
   const shutDown = { operation: 'shut-down' } as const;
   practice.onHost('master-2').startAutoRenewal();
   await expect(practice.operate(shutDown)).rejects.toMatchObject({ problems: [{ code: 'node.renewing', host: 'master-2' }] });
-  expect(await practice.readState()).toEqual({ kind: 'standing' });
+  expect(await practice.readState()).toEqual({ kind: 'running' });
   practice.onHost('master-2').stopUnit(autoRenewal.service);
   expect(await practice.operate(shutDown)).toMatchObject({ outcome: 'success' });
 });

@@ -29,7 +29,7 @@ async function deploy(autoRenew: boolean): Promise<void> {
 }
 
 async function expectIntact(operator: Practice): Promise<void> {
-  expect(await operator.readState(spec)).toEqual({ kind: 'standing' });
+  expect(await operator.readState(spec)).toEqual({ kind: 'running' });
   expect((await readClusterView(practice, 'master-2'))?.namespaces).toContain('sentinel');
   expect((await operator.deploy({ spec })).changes).toBe(0);
 }

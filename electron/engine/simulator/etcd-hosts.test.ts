@@ -35,7 +35,7 @@ async function expectHealthy(spec: ClusterSpec, members: readonly string[], advi
     ({ severity, problem }) => severity !== 'advice' || /^(etcd|health\.outdated)/.test(problem.code),
   );
   expect(findings?.map(({ problem }) => problem)).toMatchObject(advice.map((code) => ({ code })));
-  expect(state).toEqual({ kind: 'standing' });
+  expect(state).toEqual({ kind: 'running' });
   expect(etcd.map(({ host }) => host)).toEqual(members);
   expect(health?.tolerates).toBeGreaterThanOrEqual(1);
 }

@@ -48,7 +48,7 @@ describe.each(['external', 'stacked'] as const)('an existing simulated cluster w
 
   it('refuses spec changes that would damage it, and ignores a reordering of nodes', async () => {
     const before = await readClusterView(practice, 'master-1');
-    expect(await practice.readState(spec)).toEqual({ kind: 'standing' });
+    expect(await practice.readState(spec)).toEqual({ kind: 'running' });
     const { storage, network, nodes } = spec;
     const variants: readonly [string, ClusterSpec][] = [
       ['success, 0 changes', { ...spec, nodes: nodes.toReversed() }],
@@ -82,7 +82,7 @@ describe.each(['external', 'stacked'] as const)('an existing simulated cluster w
     await onHost(host).start();
     spec = wanted;
     // its API server needs a moment
-    await expect.poll(() => practice.readState(spec), { interval: 5, timeout: 20_000 }).toEqual({ kind: 'standing' });
+    await expect.poll(() => practice.readState(spec), { interval: 5, timeout: 20_000 }).toEqual({ kind: 'running' });
     expect(onHost(host).readFile('/etc/hosts')).not.toContain('worker-2');
     // a master also gets the new spec
     expect(await apply(wanted)).toBe(masters.includes(host) ? 'success, 2 changes' : 'success, 1 changes');
@@ -146,18 +146,18 @@ describe.each(['external', 'stacked'] as const)('an existing simulated cluster w
     for (const host of [...masters, 'worker-1']) await onHost(host).reinstall();
     const before = (await readRecord(practice.workspace.dir))?.seen?.uid;
     await cancelAfter('init/master-1');
-    expect(await practice.readState(spec)).toEqual({ kind: 'begun', founded: true });
+    expect(await practice.readState(spec)).toEqual({ kind: 'partly-deployed', initStarted: true });
     expect(await apply(spec)).toMatch(/^success/);
     const after = (await readRecord(practice.workspace.dir))?.seen?.uid;
     expect([after === undefined, after === before]).toEqual([false, false]);
-    expect(await practice.readState(spec)).toEqual({ kind: 'standing' });
+    expect(await practice.readState(spec)).toEqual({ kind: 'running' });
   });
 
   it('is reported as unresponsive while no API server answers, and only a repair restores the static pod manifests', async () => {
     const manifest = `${layout.staticPods}/kube-apiserver.yaml`;
     const texts = masters.map((host) => onHost(host).readFile(manifest) ?? '');
     for (const host of masters) onHost(host).emptyDirectory(layout.staticPods);
-    expect((await practice.readState(spec)).kind).toBe('silent');
+    expect((await practice.readState(spec)).kind).toBe('unresponsive');
     expect(await apply(spec)).toContain('repair.manifest-missing');
     expect(await practice.operate({ operation: 'repair' }, { spec })).toMatchObject({ outcome: 'success' });
     expect(masters.map((host) => onHost(host).readFile(manifest))).toEqual(texts);
@@ -186,10 +186,10 @@ describe('a partly deployed simulated cluster', () => {
     ({ spec } = practice);
     await cancelAfter('init/master-1');
     expect((await readRecord(practice.workspace.dir))?.stage).toBe('init-started');
-    expect(await practice.readState(spec)).toEqual({ kind: 'begun', founded: true });
+    expect(await practice.readState(spec)).toEqual({ kind: 'partly-deployed', initStarted: true });
     expect(await apply({ ...spec, network: { ...spec.network, podSubnet: '10.60.0.0/16' } })).toBe('spec.cannot-change');
     expect(await apply(spec)).toMatch(/^success/);
-    expect(await practice.readState(spec)).toEqual({ kind: 'standing' });
+    expect(await practice.readState(spec)).toEqual({ kind: 'running' });
   });
 });
 
@@ -199,7 +199,7 @@ describe('the first stacked etcd member', () => {
     onHost('master-1').cutPower();
     onHost('master-1').emptyDirectory('/var/lib/etcd');
     await onHost('master-1').start();
-    expect(await practice.readState(spec)).toMatchObject({ kind: 'silent' });
+    expect(await practice.readState(spec)).toMatchObject({ kind: 'unresponsive' });
     expect(onHost('master-1').readFile('/var/lib/etcd/member/snap/db')).toBeUndefined();
   });
 

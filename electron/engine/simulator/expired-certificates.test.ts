@@ -40,7 +40,7 @@ describe.each(['external', 'stacked'] as const)('a cluster with %s etcd whose ce
       expect((await practice.readState(spec)).kind).toBe('locked-out');
       expect(await collectCodes(practice.deploy({ spec }))).toEqual(['cluster.locked-out']);
       expect(await practice.renew({ spec })).toMatchObject({ outcome: 'success', problems: [] });
-      expect((await practice.readState(spec)).kind).toBe('standing');
+      expect((await practice.readState(spec)).kind).toBe('running');
       const after = await readClusterView(practice, 'master-2');
       expect([after?.uid, after?.namespaces]).toEqual([before?.uid, before?.namespaces]);
       expect((await practice.deploy({ spec })).changes).toBe(0);
@@ -56,14 +56,14 @@ describe.each(['external', 'stacked'] as const)('a cluster with %s etcd whose ce
       if (event.type === 'resource-changed' && event.what.endsWith('/apiserver.crt')) abort.abort();
     };
     expect((await practice.renew({ spec, observer, signal: abort.signal })).outcome).toBe('cancelled');
-    expect(['silent', 'locked-out']).toContain((await practice.readState(spec)).kind);
+    expect(['unresponsive', 'locked-out']).toContain((await practice.readState(spec)).kind);
     expect(await practice.renew({ spec })).toMatchObject({ outcome: 'success', problems: [] });
-    expect((await practice.readState(spec)).kind).toBe('standing');
+    expect((await practice.readState(spec)).kind).toBe('running');
   });
 
   it('is renewed on all masters at once even if only two have expired, since a rolling renewal would stall', async () => {
     for (const host of masters.slice(0, 2)) onHost(host).expireCertificates();
     expect(await practice.renew({ spec })).toMatchObject({ outcome: 'success', problems: [] });
-    expect((await practice.readState(spec)).kind).toBe('standing');
+    expect((await practice.readState(spec)).kind).toBe('running');
   });
 });

@@ -27,7 +27,7 @@ const readVrrpPeers = (host: string): string[] =>
 
 /** Expects that every master has the spec's etcd members, nodes and VRRP peers. */
 async function expectAllJoined(spec: ClusterSpec): Promise<void> {
-  expect(await practice.readState(spec)).toEqual({ kind: 'standing' });
+  expect(await practice.readState(spec)).toEqual({ kind: 'running' });
   const masters = listMasters(spec);
   const addresses = new Map(practice.hosts.all.map(({ name, nodeAddress }) => [name, nodeAddress]));
   const directory = spec.etcd.topology === 'external' ? '/etc/etcd/pki' : `${layout.kubernetesPki}/etcd`;

@@ -66,7 +66,7 @@ async function expectChanged(wanted: ClusterSpec): Promise<void> {
   }
   const { metadata, spec } = await getNode('worker-1');
   expect([metadata.labels['tier'], spec.taints]).toEqual(['db', [{ key: 'only', effect: 'NoSchedule' }]]);
-  expect(await practice.readState(wanted)).toEqual({ kind: 'standing' });
+  expect(await practice.readState(wanted)).toEqual({ kind: 'running' });
   expect(await readRecord(practice.workspace.dir)).toMatchObject({ spec: wanted, stage: 'deployed' });
   expect((await readRecord(practice.workspace.dir))?.attempted).toBeUndefined();
   expect(await practice.deploy({ spec: wanted })).toMatchObject({ changes: 0, result: { outcome: 'success' } });
@@ -124,7 +124,7 @@ it.each([3, 1])(
     expect(result.outcome).toBe('cancelled');
     const hasInvalidFlag = (host: string) => manifest(host, 'kube-apiserver').includes('--v=high');
     expect(hosts.filter(hasInvalidFlag)).toHaveLength(1);
-    expect((await practice.readState(spec)).kind).toBe(count === 1 ? 'silent' : 'degraded');
+    expect((await practice.readState(spec)).kind).toBe(count === 1 ? 'unresponsive' : 'degraded');
     expect((await practice.deploy()).result).toMatchObject({ outcome: 'success', problems: [] });
     expect(hosts.filter(hasInvalidFlag)).toEqual([]);
     expect(await practice.deploy()).toMatchObject({ changes: 0, result: { outcome: 'success' } });

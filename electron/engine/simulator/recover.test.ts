@@ -51,7 +51,7 @@ describe.each(topologies)('a lost workspace, with %s etcd,', (topology) => {
     expect(recoveredSpec.nodes).toHaveLength(4);
     expect(recoveredSpec.backup).toEqual(spec.backup);
     const operator = new Practice(practice.folder, practice.hosts, opened, 'memory');
-    expect(await operator.readState(spec)).toEqual({ kind: 'standing' });
+    expect(await operator.readState(spec)).toEqual({ kind: 'running' });
     const fleet = await operator.connect(spec);
     const certificates = await collectCertificateInventory(record.spec, await loadCertificates(opened), fleet, signal);
     await fleet.close();

@@ -82,7 +82,7 @@ describe('a simulated cluster', () => {
     const fleet = await practice.connect();
     const status = await queryClusterStatus(practice.workspace, practice.spec, fleet, signal);
     await fleet.close();
-    expect(status.state).toEqual({ kind: 'standing' });
+    expect(status.state).toEqual({ kind: 'running' });
     expect(status.nodes).toHaveLength(5);
     expect(isHealthy(status)).toBe(true);
   });

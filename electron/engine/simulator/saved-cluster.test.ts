@@ -29,5 +29,5 @@ test('a saved test cluster is deployed again if another process has taken one of
   const { practice, spec } = await savedCluster(1, 1);
   onTestFinished(() => practice.close());
   expect(spec.nodes).toEqual(practice.spec.nodes);
-  expect(await practice.readState(spec)).toEqual({ kind: 'standing' });
+  expect(await practice.readState(spec)).toEqual({ kind: 'running' });
 });

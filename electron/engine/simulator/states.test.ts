@@ -26,7 +26,7 @@ const deployCluster = async () => {
 /** How to bring a practice cluster into each state. */
 const setups: Readonly<Record<StateKind, () => Promise<void>>> = {
   absent: startHosts,
-  begun: async () => {
+  'partly-deployed': async () => {
     await startHosts();
     const abort = new AbortController();
     await practice.deploy({
@@ -37,7 +37,7 @@ const setups: Readonly<Record<StateKind, () => Promise<void>>> = {
       },
     });
   },
-  standing: deployCluster,
+  running: deployCluster,
   degraded: async () => {
     await deployCluster();
     onHost('worker-1').cutPower();
@@ -46,7 +46,7 @@ const setups: Readonly<Record<StateKind, () => Promise<void>>> = {
     await deployCluster();
     for (const host of [...masters, 'worker-1']) onHost(host).expireCertificates();
   },
-  silent: async () => {
+  unresponsive: async () => {
     await deployCluster();
     // an apply would bring back what was only deleted or stopped
     for (const host of masters.slice(1)) onHost(host).cutPower();
@@ -67,8 +67,8 @@ type Permission = 'yes' | 'nothing' | 'no';
 /** What an apply may change in each state. All else it must refuse. */
 const applies: Partial<Record<StateKind, Partial<Record<Attempt, Permission>>>> = {
   absent: { create: 'yes' },
-  begun: { create: 'yes', 'add-worker': 'yes', reconfigure: 'yes' },
-  standing: { create: 'nothing', 'add-worker': 'yes', 'add-master': 'yes', reconfigure: 'yes' },
+  'partly-deployed': { create: 'yes', 'add-worker': 'yes', reconfigure: 'yes' },
+  running: { create: 'nothing', 'add-worker': 'yes', 'add-master': 'yes', reconfigure: 'yes' },
   degraded: { create: 'nothing', 'add-worker': 'yes' },
 };
 

@@ -112,7 +112,7 @@ function FirstScreen({ status }: { readonly status: ClusterStatus | undefined })
   const chooseHint = (): string => {
     if (isStale || status === undefined) return hasFailed ? messages.fixFirst : messages.stale;
     const state = deriveDisplayState(status);
-    if (state !== 'standing' || workloads.state === 'ready') return messages.stateExplanations[state][1];
+    if (state !== 'running' || workloads.state === 'ready') return messages.stateExplanations[state][1];
     return workloads.state === 'loading' ? checkingWorkloads : workloadsUnknown;
   };
   const verdict = <Verdict step={first} isStale={isStale} hint={chooseHint()} />;

@@ -23,7 +23,7 @@ export function StatePanel({ status }: { readonly status: ClusterStatus }) {
             <dd>
               {explanation} {condition?.kind === 'shut-down' && messages.shutDownAt(formatDayAndTime(condition.at, language))}
               {/* these states need more than the next step's button */}
-              {(displayState === 'silent' || displayState === 'locked-out') && nextAction}
+              {(displayState === 'unresponsive' || displayState === 'locked-out') && nextAction}
             </dd>
           </>
         )}

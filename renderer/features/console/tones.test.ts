@@ -21,7 +21,7 @@ const health: HealthReport = {
 const healthyStatus: ClusterStatus = {
   health,
   at: 0,
-  state: { kind: 'standing' },
+  state: { kind: 'running' },
   hosts: [{ name: 'm1', address: '10.0.0.11', reached: true, belongs: 'here' }],
   nodes: [{ name: 'm1', uid: 'n1', ready: true, address: '10.0.0.11', version: 'v1.34.4' }],
   etcd: [{ host: 'm1', state: 'healthy', leads: true, version: '3.6.5', revision: '1', dbSize: 4096 }],
@@ -38,7 +38,7 @@ const inState = (state: ClusterState) => ({ ...healthyStatus, state });
 test('every cluster state has a name, an explanation and a suggested action, in both languages', () => {
   expect(kinds).toHaveLength(8);
   for (const language of ['en', 'zh'] as const) {
-    for (const kind of [...kinds, 'founded', 'unhealthy']) expect(clusterStateLabels[language][kind]).toBeTruthy();
+    for (const kind of [...kinds, 'init-started', 'unhealthy']) expect(clusterStateLabels[language][kind]).toBeTruthy();
     for (const texts of Object.values(statusPageMessages[language].stateExplanations))
       expect(texts.every((text) => text.length > 3)).toBe(true);
   }
@@ -63,7 +63,7 @@ test('a cluster that serves without a master is degraded and amber, in any condi
 });
 
 test('an unresponsive cluster is shown as unavailable only if the health check saw it fail', () => {
-  const unresponsive = inState({ kind: 'silent', said: [] });
+  const unresponsive = inState({ kind: 'unresponsive', said: [] });
   expect(statusHeadline({ ...unresponsive, health: { ...health, verdict: 'failing' } }, 'en')).toEqual({
     label: 'unavailable',
     tone: 'bad',
@@ -93,21 +93,21 @@ test.each(['login', 'host-key'] as const)('a Ready node does not count as lost w
 });
 
 test('an unfinished deployment is shown differently before and after kubeadm init has started', () => {
-  expect(deriveDisplayState(inState({ kind: 'begun', founded: false }))).toBe('begun');
-  expect(deriveDisplayState(inState({ kind: 'begun', founded: true }))).toBe('founded');
+  expect(deriveDisplayState(inState({ kind: 'partly-deployed', initStarted: false }))).toBe('partly-deployed');
+  expect(deriveDisplayState(inState({ kind: 'partly-deployed', initStarted: true }))).toBe('init-started');
 });
 
 test('unresponsive components are errors only in a fully deployed cluster', () => {
   const states: readonly ClusterState[] = [
     { kind: 'absent' },
-    { kind: 'begun', founded: true },
-    { kind: 'standing' },
-    { kind: 'silent', said: [] },
+    { kind: 'partly-deployed', initStarted: true },
+    { kind: 'running' },
+    { kind: 'unresponsive', said: [] },
   ];
   expect(states.map((state) => isExpectedToRun(inState(state)))).toEqual([false, false, true, true]);
 });
 
 test('the map gives hosts no colour until the deployment has finished', () => {
   const tones = (status: ClusterStatus) => buildMapModel(status, false).masters.map(({ tone }) => tone);
-  expect([tones(healthyStatus), tones(inState({ kind: 'begun', founded: true }))]).toEqual([['ok'], ['']]);
+  expect([tones(healthyStatus), tones(inState({ kind: 'partly-deployed', initStarted: true }))]).toEqual([['ok'], ['']]);
 });

@@ -7,15 +7,12 @@ import { type ClusterStatus, type DisplayState, deriveDisplayState } from '../..
 
 export type Tone = '' | 'ok' | 'warn' | 'bad';
 
-/**
- * The colour for each state, unless the health check has a worse verdict. `standing` means running, and `silent` unresponsive.
- * `begun` and `founded` are an unfinished deployment, before and after `kubeadm init` started.
- */
+/** The colour for each state, unless the health check has a worse verdict. */
 const tones: Readonly<Record<DisplayState, Tone>> = {
   absent: '',
-  begun: 'warn',
-  founded: 'warn',
-  standing: 'ok',
+  'partly-deployed': 'warn',
+  'init-started': 'warn',
+  running: 'ok',
   unhealthy: 'warn',
   'etcd-full': 'bad',
   'shut-down': '',
@@ -24,7 +21,7 @@ const tones: Readonly<Record<DisplayState, Tone>> = {
   degraded: 'warn',
   // the API servers refuse the masters' credentials
   'locked-out': 'bad',
-  silent: 'bad',
+  unresponsive: 'bad',
   // the masters belong to different clusters, or etcd's data is older than before
   split: 'bad',
   // some hosts belong to another cluster
@@ -39,14 +36,15 @@ export const severityTones: Readonly<Record<HealthFinding['severity'], '' | 'war
 };
 
 /** Whether the deployment has not started or not finished. */
-export const isUndeployed = (state: DisplayState): boolean => state === 'absent' || state === 'begun' || state === 'founded';
+export const isUndeployed = (state: DisplayState): boolean =>
+  state === 'absent' || state === 'partly-deployed' || state === 'init-started';
 
 /** Whether the health verdict fully describes the state. A cluster that could not be queried is not known to be unavailable. */
 export function isCoveredByVerdict(status: ClusterStatus): boolean {
   const displayState = deriveDisplayState(status);
   if (status.health === undefined) return false;
-  const isRunning = displayState === 'standing' || displayState === 'unhealthy' || displayState === 'degraded';
-  const isUnresponsive = displayState === 'silent';
+  const isRunning = displayState === 'running' || displayState === 'unhealthy' || displayState === 'degraded';
+  const isUnresponsive = displayState === 'unresponsive';
   return isRunning || (isUnresponsive && status.health.verdict === 'unknown');
 }
 

@@ -15,7 +15,6 @@ import { useCluster, useClusterStore } from '../../store/use-cluster.tsx';
 import { useSpec } from '../../store/use-spec.ts';
 import type { DialogProps } from '../operations/extensions.ts';
 import { renewDialogMessages } from './words.ts';
-import { states } from '../../../shared/operations/operation.ts';
 import { renewalImpact } from '../../../shared/operations/renew/impact.ts';
 import { ImpactSummary } from '../../components/impact.tsx';
 import { useLiveStatus } from '../../store/use-live-status.ts';
@@ -41,7 +40,7 @@ export function RenewDialog({ dialogRequest: { isResume }, close }: DialogProps<
   const status = useLiveStatus().snapshot?.status;
   // the masters reject each other once the serving certificate of an API server or etcd member has expired
   const isAllAtOnce =
-    status?.state.kind === states.credentialsRejected ||
+    status?.state.kind === 'locked-out' ||
     (status?.health?.findings ?? []).some(
       ({ problem: { code, params } }) =>
         code === 'health.certificate-expired' && /\/(api)?server\.crt$/.test(String(params['path'])),

@@ -1,5 +1,6 @@
-import { formatUnavailableNodes, legacyOperationLabels, clusterStateLabels } from './labels.ts';
+import { formatUnavailableNodes, legacyOperationLabels, formatReleasedState } from './labels.ts';
 import { kind, list } from '../../problems/define.ts';
+import type { ReleasedState } from '../../model/released-states.ts';
 
 /** The way out of a deployment that cannot be finished. */
 const startOver = {
@@ -238,11 +239,11 @@ export const clusterProblems = {
       remedies: [`用 etcd ${clusterVersion} 制作离线包，或使用部署该集群时的离线包`],
     }),
   }),
-  'cluster.changed-meanwhile': kind<{ was: string; is: string }>({
+  'cluster.changed-meanwhile': kind<{ was: ReleasedState; is: ReleasedState }>({
     retry: true,
     en: ({ was: stateAtPlan, is: currentState }) => ({
       what: 'The cluster’s state changed after the plan was created, so nothing was done',
-      found: `${clusterStateLabels.en[currentState] ?? currentState}; when the plan was created: ${clusterStateLabels.en[stateAtPlan] ?? stateAtPlan}`,
+      found: `${formatReleasedState(currentState, 'en')}; when the plan was created: ${formatReleasedState(stateAtPlan, 'en')}`,
       expected: 'the same state as when the plan was created',
       remedies: [
         'Check whether someone else is changing the cluster',
@@ -251,16 +252,16 @@ export const clusterProblems = {
     }),
     zh: ({ was: stateAtPlan, is: currentState }) => ({
       what: '集群在查看之后发生了变化，未执行任何操作',
-      found: `现在：${clusterStateLabels.zh[currentState] ?? currentState}；作出决定时：${clusterStateLabels.zh[stateAtPlan] ?? stateAtPlan}`,
+      found: `现在：${formatReleasedState(currentState, 'zh')}；作出决定时：${formatReleasedState(stateAtPlan, 'zh')}`,
       expected: '集群与作出决定时一致',
       remedies: ['确认是否有其他人正在操作该集群', '重新执行：将重新查看并重新确认'],
     }),
   }),
-  'cluster.no-renewal': kind<{ state: string }>({
+  'cluster.no-renewal': kind<{ state: ReleasedState }>({
     retry: true,
     en: (p) => ({
       what: 'Renewing certificates requires a fully deployed cluster',
-      found: `cluster state: ${clusterStateLabels.en[p.state] ?? p.state}`,
+      found: `cluster state: ${formatReleasedState(p.state, 'en')}`,
       expected:
         'a deployed cluster with a quorum of responding masters. An outage caused only by expired certificates does not block renewal',
       remedies: [
@@ -270,7 +271,7 @@ export const clusterProblems = {
     }),
     zh: (p) => ({
       what: '只能为已建成的集群续期证书',
-      found: `当前状态：${clusterStateLabels.zh[p.state] ?? p.state}`,
+      found: `当前状态：${formatReleasedState(p.state, 'zh')}`,
       expected: '集群已部署完成，且多数 master 有应答（或仅因证书过期而拒绝）',
       remedies: [{ cli: '查看现状：barque status', ui: '打开“概览”页面' }, '先完成部署，或恢复缺失的 master'],
     }),
@@ -298,11 +299,11 @@ export const clusterProblems = {
     }),
   }),
   // The cluster's state forbids the operation. `en` and `zh`: the operation's title.
-  'cluster.not-now': kind<{ operation: string; state: string; en?: string; zh?: string }>({
+  'cluster.not-now': kind<{ operation: string; state: ReleasedState; en?: string; zh?: string }>({
     retry: true,
     en: (p) => ({
       what: `This operation is not allowed in the cluster’s current state: ${p.en ?? legacyOperationLabels.en[p.operation] ?? p.operation}`,
-      found: `cluster state: ${clusterStateLabels.en[p.state] ?? p.state}`,
+      found: `cluster state: ${formatReleasedState(p.state, 'en')}`,
       expected: 'a deployed cluster with enough running nodes',
       remedies: [
         { cli: 'Check the cluster’s status: barque status', ui: 'Open the “Overview” page' },
@@ -311,7 +312,7 @@ export const clusterProblems = {
     }),
     zh: (p) => ({
       what: `集群当前的状态不允许此操作：${p.zh ?? legacyOperationLabels.zh[p.operation] ?? p.operation}`,
-      found: `当前状态：${clusterStateLabels.zh[p.state] ?? p.state}`,
+      found: `当前状态：${formatReleasedState(p.state, 'zh')}`,
       expected: '集群已部署完成，且有足够的成员可用',
       remedies: [{ cli: '查看现状：barque status', ui: '打开“概览”页面' }, '先完成已开始的操作，或恢复缺失的节点'],
     }),

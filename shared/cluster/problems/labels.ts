@@ -1,6 +1,7 @@
 import { list } from '../../problems/define.ts';
+import { type ReleasedState, releasedStates } from '../../model/released-states.ts';
 
-// The keys in this file are stored in journals and cannot be renamed; the English label gives the meaning of each.
+// Journals store the keys in this file, except those of the cluster states; the English label gives the meaning of each.
 
 /** Why a node is unavailable. */
 const unavailabilityLabels = {
@@ -26,9 +27,9 @@ const unavailabilityLabels = {
 export const clusterStateLabels: Readonly<Record<'en' | 'zh', Readonly<Record<string, string>>>> = {
   en: {
     absent: 'no cluster yet',
-    begun: 'deployment incomplete',
-    founded: 'deployment incomplete',
-    standing: 'healthy',
+    'partly-deployed': 'deployment incomplete',
+    'init-started': 'deployment incomplete',
+    running: 'healthy',
     unhealthy: 'unhealthy',
     'etcd-full': 'etcd is full (NOSPACE)',
     'shut-down': 'shut down',
@@ -37,15 +38,15 @@ export const clusterStateLabels: Readonly<Record<'en' | 'zh', Readonly<Record<st
     deleted: 'deleted',
     degraded: 'degraded',
     'locked-out': 'the credentials stored on the masters are rejected or expired',
-    silent: 'unavailable',
+    unresponsive: 'unavailable',
     split: 'the masters belong to different clusters',
     foreign: 'hosts belong to another cluster',
   },
   zh: {
     absent: '尚无集群',
-    begun: '已开始，未完成',
-    founded: '已开始，未完成',
-    standing: '正常',
+    'partly-deployed': '已开始，未完成',
+    'init-started': '已开始，未完成',
+    running: '正常',
     unhealthy: '异常',
     'etcd-full': 'etcd 已写满（NOSPACE）',
     'shut-down': '已停机',
@@ -54,11 +55,17 @@ export const clusterStateLabels: Readonly<Record<'en' | 'zh', Readonly<Record<st
     deleted: '已卸载',
     degraded: '部分异常',
     'locked-out': 'master 上的凭据被拒绝或已过期',
-    silent: '不可用',
+    unresponsive: '不可用',
     split: '各 master 不属于同一个集群',
     foreign: '主机属于另一个集群',
   },
 };
+
+/** Formats a cluster state that is the parameter of a problem. */
+export function formatReleasedState(state: ReleasedState, language: 'en' | 'zh'): string {
+  const [kind = state] = Object.entries(releasedStates).find(([, released]) => released === state) ?? [];
+  return clusterStateLabels[language][kind] ?? state;
+}
 
 /** Operation labels for problems stored by earlier releases, which do not include their operation's title. */
 export const legacyOperationLabels: Readonly<Record<'en' | 'zh', Readonly<Record<string, string>>>> = {

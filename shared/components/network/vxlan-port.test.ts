@@ -40,7 +40,7 @@ describe.each([
 
   test('can be changed on an existing cluster: firewalls first, then the pods are replaced', () => {
     const record = buildTestRecord(before);
-    const { scope, refused } = changesBetween({ spec, record, state: { kind: 'standing' }, observed: buildObservedHosts(spec) });
+    const { scope, refused } = changesBetween({ spec, record, state: { kind: 'running' }, observed: buildObservedHosts(spec) });
     expect(refused).toEqual([]);
     const plan = planSite(buildTestSite({ spec, known: { record, scope }, facts: { w1: { firewalls: ['firewalld'] } } }));
     expect(plan.steps.find(({ id }) => id === `${kind}/m1`)?.needs).toContain('firewall/w1');
@@ -50,7 +50,7 @@ describe.each([
   });
 
   test('can be changed after a deployment has failed', () => {
-    const state = { kind: 'begun', founded: true } as const;
+    const state = { kind: 'partly-deployed', initStarted: true } as const;
     expect(
       changesBetween({ spec, record: buildTestRecord(before, 'init-started'), state, observed: buildObservedHosts(spec) })
         .refused,

@@ -3,7 +3,7 @@ import { barqueFiles } from '../../model/layout.ts';
 import type { StepDraft } from '../planner/step.ts';
 import { type Problem, problem } from '../../problems/problem.ts';
 import * as steps from '../../plan/steps/backup.ts';
-import { type ObservedCluster, type Planner, states } from '../operation.ts';
+import { type ObservedCluster, type Planner } from '../operation.ts';
 import type { BackUpRequest } from './request.ts';
 import { parseBackupTime } from '../../cluster/backups/backup.ts';
 import {
@@ -39,7 +39,7 @@ export const backUp: Planner<BackUpRequest> = {
     const existing = fetch ? undefined : cluster.backups.find((one) => one.name === name);
     const planned = fetch
       ? planFetch(cluster, snapshot, getResult)
-      : cluster.state.kind === states.dataDiverged
+      : cluster.state.kind === 'split'
         ? { refused: problem('cluster.not-now', { operation, state: cluster.state.kind, en: 'Backup', zh: '备份' }) }
         : existing
           ? planSnapshotDeletion(cluster, existing.host)

@@ -1,11 +1,11 @@
-import { clusterOperation, states } from '../operation.ts';
+import { clusterOperation } from '../operation.ts';
 import { backUpRequest } from './request.ts';
 import { whileDataIsWhole } from '../unfinished/declaration.ts';
 
 export const backUpOperation = clusterOperation(backUpRequest, {
   planner: async () => (await import('./back-up.ts')).backUp,
   // after the data was replaced, only a scheduled snapshot can be saved
-  allowedIn: [states.running, states.degraded, states.credentialsRejected, states.unresponsive, states.dataDiverged],
+  allowedIn: ['running', 'degraded', 'locked-out', 'unresponsive', 'split'],
   readOnly: true,
   resumable: 'until-done',
   runsDuring: [...whileDataIsWhole, 'deletion', 'other'],

@@ -1,14 +1,13 @@
 import { restartsAddOns } from '../../cluster/certificates/ca-change.ts';
 import { type Leaf, listLeafCertificates } from '../../cluster/certificates/leaves.ts';
 import type { SiteNode } from '../../cluster/site.ts';
-import { isUnresponsive } from '../../cluster/state.ts';
 import { listAddOnApiClients, resolveEndpoint, resolveNetwork } from '../../components/chosen.ts';
 import { kubectl } from '../../model/host-layout.ts';
 import type { Observed } from '../../model/observed.ts';
 import { healthCheckHosts, isHealthCheck } from '../../plan/resources/health-check.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
 import { returnMasterToService } from '../../plan/steps/renewal.ts';
-import { type ObservedCluster, type PlannedOperation, type Planner, states } from '../operation.ts';
+import { type ObservedCluster, type PlannedOperation, type Planner } from '../operation.ts';
 import { etcdClientPki, etcdService } from '../planner/etcd.ts';
 import { healthChecksAfter } from '../planner/health-checks-after.ts';
 import { publishCaStep, publishedAnnotation } from '../planner/publish-ca.ts';
@@ -109,9 +108,9 @@ export const caChangePlanner = (caState: CaState = {}): Planner<CaChangeRequest,
 /** Whether the cluster is down, or its components reject each other's certificates, so that no rolling update is possible. */
 const needsAllAtOnce = ({ state, observed }: ObservedCluster, { isExpired = false, isResumed = false }: CaState): boolean =>
   isExpired ||
-  state.kind === states.credentialsRejected ||
+  state.kind === 'locked-out' ||
   observed.hosts.some(({ expired = [] }) => expired.length > 0) ||
-  (isResumed && isUnresponsive(state));
+  (isResumed && state.kind === 'unresponsive');
 
 /** Nodes that joined without Barque may lose the API, which the operator has accepted. Their pods must not fail the run. */
 function ignoreUnmanagedNodes(cluster: ObservedCluster, steps: readonly StepDraft[]): StepDraft[] {

@@ -1,13 +1,13 @@
 import { type RotationPhase, trustsBoth, unfinishedCaChange } from '../../cluster/certificates/ca-change.ts';
 import type { Language, LocalizedText } from '../../model/language.ts';
-import { clusterOperation, states, type Titles } from '../operation.ts';
+import { clusterOperation, type Titles } from '../operation.ts';
 import { type CaChangeRequest, extendCaRequest, phaseOf, rotateCaRequest } from './request.ts';
 import * as steps from './steps.ts';
 import { caChangeImpact } from './impact.ts';
 import type { Change, UnfinishedTraits } from '../unfinished/declaration.ts';
 
 // with an expired CA, and halfway through its extension, no API server answers
-const allowedIn = [states.running, states.degraded, states.credentialsRejected, states.unresponsive];
+const allowedIn = ['running', 'degraded', 'locked-out', 'unresponsive'] as const;
 const planner = async () => (await import('./ca-change.ts')).caChangePlanner();
 
 const leaving = (change: Change): UnfinishedTraits<CaChangeRequest> => ({

@@ -1,5 +1,5 @@
 import type { CaPhase } from '../../cluster/certificates/ca-change.ts';
-import { isUnresponsive, unavailableNodes, wipedHosts } from '../../cluster/state.ts';
+import { unavailableNodes, wipedHosts } from '../../cluster/state.ts';
 import { listAddOnApiClients, resolveNetwork } from '../../components/chosen.ts';
 import { kubectl } from '../../model/host-layout.ts';
 import { type Problem, problem } from '../../problems/problem.ts';
@@ -92,7 +92,8 @@ export function checkCaChange(
   const masters = cluster.nodes.filter(isControlPlane);
   // a worker that misses an extension works until the old expiry; one that misses a phase of a rotation is locked out
   const mayBeSkipped = (node: ControlPlaneRoles): boolean => phase === 'extend' && !isControlPlane(node);
-  const unhealthy = isUnresponsive(state) ? masters.map(({ name }) => name) : unavailableNodes(state).map(({ host }) => host);
+  const unhealthy =
+    state.kind === 'unresponsive' ? masters.map(({ name }) => name) : unavailableNodes(state).map(({ host }) => host);
   const wiped = wipedHosts(state);
   const unavailable = new Set([
     ...unreachable.filter((node) => !mayBeSkipped(node)).map(({ name }) => name),

@@ -1,11 +1,11 @@
-import { clusterOperation, states } from '../operation.ts';
+import { clusterOperation } from '../operation.ts';
 import { defragRequest } from './request.ts';
 import { everythingKept, sentences } from '../impact.ts';
 import { whileDataIsWhole } from '../unfinished/declaration.ts';
 
 export const defragOperation = clusterOperation(defragRequest, {
   planner: async () => (await import('./defrag.ts')).defrag,
-  allowedIn: [states.running, states.degraded, states.unresponsive],
+  allowedIn: ['running', 'degraded', 'unresponsive'],
   leaves: { change: 'nothing' },
   // a full etcd may be what has stopped another operation
   runsDuring: whileDataIsWhole,

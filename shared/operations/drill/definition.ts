@@ -1,4 +1,4 @@
-import { clusterOperation, states } from '../operation.ts';
+import { clusterOperation } from '../operation.ts';
 import { drillRequest } from './request.ts';
 import { drillSteps, faultStep } from './steps.ts';
 import { everythingKept, nameNodes, sentences, targetsOf } from '../impact.ts';
@@ -7,7 +7,7 @@ import { everythingKept, nameNodes, sentences, targetsOf } from '../impact.ts';
 export const drillOperation = clusterOperation(drillRequest, {
   planner: async () => (await import('./drill.ts')).drill,
   // `degraded` is allowed here so that the drill's own preflight can refuse it and name the cause
-  allowedIn: [states.running, states.degraded],
+  allowedIn: ['running', 'degraded'],
   steps: drillSteps,
   readOnly: true,
   // no fault is injected without a new confirmation

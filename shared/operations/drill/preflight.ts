@@ -1,6 +1,6 @@
 import type { SiteNode } from '../../cluster/site.ts';
 import { type Problem, problem } from '../../problems/problem.ts';
-import { type ObservedCluster, states } from '../operation.ts';
+import { type ObservedCluster } from '../operation.ts';
 import { parseDnsPlacement, dnsNodesQuery } from '../../cluster/health/dns-spread.ts';
 import { faultDirectory } from './scripts.ts';
 import { desiredEndpointHosts } from '../../cluster/endpoint-hosts.ts';
@@ -85,7 +85,7 @@ export function checkQuorum(cluster: ObservedCluster): Problem[] {
   const endpointHostCount = listedEndpointHosts(spec).length;
   const endpointHostType = findEndpointHostType(spec.endpoint.kind);
   if (endpointHostType && endpointHostCount === 1) return [endpointHostType.problems.single()];
-  const isRunning = state.kind === states.running;
+  const isRunning = state.kind === 'running';
   return isRunning && unreachable.length === 0 && desiredEndpointHosts(cluster).length === endpointHostCount
     ? []
     : [problem('drill.degraded', {})];

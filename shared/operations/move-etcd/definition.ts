@@ -1,13 +1,13 @@
 import { lacksRedundancy } from '../../spec/roles.ts';
 import { everythingKept, sentences } from '../impact.ts';
-import { clusterOperation, states } from '../operation.ts';
+import { clusterOperation } from '../operation.ts';
 import { moveEtcdRequest } from './request.ts';
 import * as steps from './steps.ts';
 
 export const moveEtcdOperation = clusterOperation(moveEtcdRequest, {
   planner: async () => (await import('./move-etcd.ts')).moveEtcd,
   // an interruption may leave the only API server without etcd
-  allowedIn: [states.running, states.degraded, states.unresponsive],
+  allowedIn: ['running', 'degraded', 'unresponsive'],
   steps: Object.values(steps),
   keepsClusterBundle: true,
   leaves: { change: 'etcd-members' },

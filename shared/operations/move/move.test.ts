@@ -68,7 +68,7 @@ function planMove({ list = newSite, facts = {}, respond, ...options }: Case = {}
   const cluster = {
     ...site,
     record,
-    state: { kind: 'silent' as const, said: [] },
+    state: { kind: 'unresponsive' as const, said: [] },
     observed: buildObservedHosts(spec),
     backups: [],
   };

@@ -1,5 +1,5 @@
 import { losePodsField } from '../drain-fields.ts';
-import { clusterOperation, states } from '../operation.ts';
+import { clusterOperation } from '../operation.ts';
 import { maintenanceRequest } from './request.ts';
 import { everythingKept, lostByDrain } from '../impact.ts';
 import { whileDataIsWhole } from '../unfinished/declaration.ts';
@@ -20,7 +20,7 @@ const zh = {
 
 export const maintenanceOperation = clusterOperation(maintenanceRequest, {
   planner: async () => (await import('./maintenance.ts')).maintenance,
-  allowedIn: [states.running, states.degraded],
+  allowedIn: ['running', 'degraded'],
   leaves: { change: 'nothing' },
   runsDuring: whileDataIsWhole,
   impact: (request, { typicalSeconds }) => ({

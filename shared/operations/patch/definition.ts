@@ -1,7 +1,7 @@
 import { losePodsField, skipDrainField } from '../drain-fields.ts';
 import { everythingKept, nameNodes, sentences, targetsOf } from '../impact.ts';
 import { servicesField } from '../monitor-fields.ts';
-import { clusterOperation, states } from '../operation.ts';
+import { clusterOperation } from '../operation.ts';
 import { rebootImpact } from '../reboot/impact.ts';
 import { reboot } from '../reboot/steps.ts';
 import { patchRequest } from './request.ts';
@@ -11,7 +11,7 @@ import * as steps from './steps.ts';
 export const patchOperation = clusterOperation(patchRequest, {
   planner: async () => (await import('./patch.ts')).patch,
   // an interrupted reboot may leave the only API server unresponsive
-  allowedIn: [states.running, states.degraded, states.unresponsive],
+  allowedIn: ['running', 'degraded', 'unresponsive'],
   steps: Object.values(steps),
   rebootsHosts: true,
   restarts: 'hosts',

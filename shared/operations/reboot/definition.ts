@@ -1,6 +1,6 @@
 import { losePodsField, skipDrainField } from '../drain-fields.ts';
 import { servicesField } from '../monitor-fields.ts';
-import { clusterOperation, states } from '../operation.ts';
+import { clusterOperation } from '../operation.ts';
 import { rebootRequest } from './request.ts';
 import * as steps from './steps.ts';
 import { rebootImpact } from './impact.ts';
@@ -8,7 +8,7 @@ import { rebootImpact } from './impact.ts';
 export const rebootOperation = clusterOperation(rebootRequest, {
   planner: async () => (await import('./reboot.ts')).reboot,
   // an interrupted reboot may leave the only API server unresponsive
-  allowedIn: [states.running, states.degraded, states.unresponsive],
+  allowedIn: ['running', 'degraded', 'unresponsive'],
   steps: Object.values(steps),
   rebootsHosts: true,
   leaves: { change: 'nothing' },

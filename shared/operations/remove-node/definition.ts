@@ -1,12 +1,12 @@
 import { losePodsField } from '../drain-fields.ts';
-import { clusterOperation, states } from '../operation.ts';
+import { clusterOperation } from '../operation.ts';
 import { removeNodeRequest } from './request.ts';
 import { removeNodeImpact } from './impact.ts';
 import { whileDataIsWhole } from '../unfinished/declaration.ts';
 
 export const removeNodeOperation = clusterOperation(removeNodeRequest, {
   planner: async () => (await import('./remove-node.ts')).removeNodes,
-  allowedIn: [states.running, states.degraded],
+  allowedIn: ['running', 'degraded'],
   // resuming an earlier deployment would bring the nodes back
   supersedesEarlierRuns: true,
   leaves: {

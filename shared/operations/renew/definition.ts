@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { leafGroups } from '../../cluster/certificates/leaf-groups.ts';
-import { engineOperation, states } from '../operation.ts';
+import { engineOperation } from '../operation.ts';
 import { renew } from '../../plan/steps/renewal.ts';
 import { targetsOf } from '../impact.ts';
 import { renewalImpact } from './impact.ts';
@@ -16,7 +16,7 @@ const request = z.object({
 
 /** Replaces leaf certificates with new ones from the cluster's CAs. */
 export const renewOperation = engineOperation(request, {
-  allowedIn: [states.running, states.degraded, states.credentialsRejected],
+  allowedIn: ['running', 'degraded', 'locked-out'],
   // an interrupted renewal can be resumed whatever has run since
   resumable: 'until-done',
   leaves: {

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { limits } from '../../model/limits.ts';
 import { bundleFields } from '../bundle-fields.ts';
-import { engineOperation, states } from '../operation.ts';
+import { engineOperation } from '../operation.ts';
 import * as steps from './steps.ts';
 import { everythingKept, manualEditsLost, sentences, targetsOf } from '../impact.ts';
 import { anyChange } from '../unfinished/declaration.ts';
@@ -19,7 +19,7 @@ export type RepairRequest = z.infer<typeof repairRequest>;
 
 /** Fixes the health findings that need no manual action. It succeeds only if the cluster is healthy afterwards. */
 export const repairOperation = engineOperation(repairRequest, {
-  allowedIn: [states.running, states.degraded, states.unresponsive, states.dataDiverged],
+  allowedIn: ['running', 'degraded', 'unresponsive', 'split'],
   steps: Object.values(steps),
   impact: ({ discardEdits }, plan) => ({
     lost: sentences(

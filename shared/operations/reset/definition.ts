@@ -1,5 +1,5 @@
 import { problem } from '../../problems/problem.ts';
-import { clusterOperation, states } from '../operation.ts';
+import { clusterOperation } from '../operation.ts';
 import { resetRequest } from './request.ts';
 import { resetImpact } from './impact.ts';
 import { anyChange } from '../unfinished/declaration.ts';
@@ -7,14 +7,7 @@ import { anyChange } from '../unfinished/declaration.ts';
 export const resetOperation = clusterOperation(resetRequest, {
   planner: async () => (await import('./reset.ts')).reset,
   // after an interrupted reset the workspace still has the cluster's record, but the hosts have no cluster
-  allowedIn: [
-    states.absent,
-    states.partlyDeployed,
-    states.running,
-    states.degraded,
-    states.credentialsRejected,
-    states.unresponsive,
-  ],
+  allowedIn: ['absent', 'partly-deployed', 'running', 'degraded', 'locked-out', 'unresponsive'],
   // if a reset was cancelled and the cluster was used afterwards, a resume must not delete the cluster
   resumable: 'until-used',
   leaves: { change: 'deletion', from: ({ risk }, { nodes }) => nodes === undefined && risk === 'irreversible' },

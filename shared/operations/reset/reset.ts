@@ -4,7 +4,7 @@ import { stepId } from '../../plan/step-draft.ts';
 import { clean, removeNode } from '../../plan/steps/node-lifecycle.ts';
 import { problem, type Problem } from '../../problems/problem.ts';
 import { cleanHostSteps } from '../clean-host.ts';
-import { type ObservedCluster, type Planner, states } from '../operation.ts';
+import { type ObservedCluster, type Planner } from '../operation.ts';
 import { deleteNodeCommand } from '../delete-node.ts';
 import { listKubeNodes } from '../planner/drain.ts';
 import type { StepDraft } from '../planner/step.ts';
@@ -25,8 +25,7 @@ export const reset: Planner<ResetRequest> = {
   failsOnFaultyWorker: true,
   needsEndpointHosts: true,
   // after an interruption, a partly deleted cluster keeps degrading
-  toleratesClusterState: (state, { nodes }) =>
-    nodes === undefined && (state === states.degraded || state === states.unresponsive),
+  toleratesClusterState: (state, { nodes }) => nodes === undefined && (state === 'degraded' || state === 'unresponsive'),
   queries: (cluster, request) => snapshotQueries(selectNodes(cluster, request)),
   plan: (cluster, request, resultOf) => {
     const selected = selectNodes(cluster, request);
@@ -81,7 +80,7 @@ function checkResettable(
 ): Problem[] {
   const known = [...nodes, ...unreachable].map(({ name }) => name);
   // an unresponsive cluster may recover once its other hosts are back
-  const isClusterAlive = isDeleted !== true && state.kind !== states.partlyDeployed && state.kind !== states.absent;
+  const isClusterAlive = isDeleted !== true && state.kind !== 'partly-deployed' && state.kind !== 'absent';
   return names.flatMap((node): Problem[] => {
     if (!known.includes(node)) return [problem('leave.unknown', { node, nodes: known })];
     const observedHost = observed.hosts.find(({ host }) => host === node);

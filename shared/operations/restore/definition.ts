@@ -1,6 +1,6 @@
 import { problem } from '../../problems/problem.ts';
 import { parseBackupTime } from '../../cluster/backups/backup.ts';
-import { clusterOperation, states } from '../operation.ts';
+import { clusterOperation } from '../operation.ts';
 import { restoreRequest } from './request.ts';
 import { restoreImpact } from './impact.ts';
 import { anyChange } from '../unfinished/declaration.ts';
@@ -9,14 +9,7 @@ import { stopControlPlane } from '../../plan/steps/backup.ts';
 export const restoreOperation = clusterOperation(restoreRequest, {
   planner: async () => (await import('./restore.ts')).restore,
   // if the masters' data has diverged, the user may choose a backup instead
-  allowedIn: [
-    states.absent,
-    states.running,
-    states.degraded,
-    states.credentialsRejected,
-    states.unresponsive,
-    states.dataDiverged,
-  ],
+  allowedIn: ['absent', 'running', 'degraded', 'locked-out', 'unresponsive', 'split'],
   leaves: {
     change: 'data',
     from: ({ title }) => title === stopControlPlane.title,

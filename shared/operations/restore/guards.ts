@@ -4,7 +4,6 @@ import { areUsableSettings, checkEtcdStorage } from '../../cluster/etcd-storage.
 import { type ClusterRecord, identityOf, listMovingControlPlaneNodes } from '../../cluster/record.ts';
 import type { SiteNode } from '../../cluster/site.ts';
 import { encryptedPrefix } from '../../components/hardening/encryption.ts';
-import { isUnresponsive } from '../../cluster/state.ts';
 import { etcdSettingsPath } from '../../health/tracked.ts';
 import type { NodeIdentity } from '../../model/identity.ts';
 import { type HostLayout, manifestPath } from '../../model/host-layout.ts';
@@ -51,7 +50,7 @@ export function checkExcludedMasters(
         api?.kind === apiResponded && api.nodes.some((node) => node.ready && node.name === identityOf(record, name)?.hostname),
     );
   // without a quorum, nothing marks a node as NotReady
-  const hasCurrentNodes = !isResumed && !isUnresponsive(state);
+  const hasCurrentNodes = !isResumed && state.kind !== 'unresponsive';
   return excluded.flatMap((host) => {
     const memberStatus = memberStatuses.get(host);
     const isRunning =

@@ -41,7 +41,7 @@ function buildCluster(options: FixtureOptions = {}, { hosts = {}, facts = {}, ba
     snapshot: { digest: `sha256:${'5'.repeat(64)}`, size: 20e6 },
     ...backup,
   };
-  return { ...site, record, state: { kind: 'standing' }, observed: buildObservedHosts(spec, hosts), backups: [stored] };
+  return { ...site, record, state: { kind: 'running' }, observed: buildObservedHosts(spec, hosts), backups: [stored] };
 }
 
 const addresses = ['10.0.0.11', '10.0.0.12', '10.0.0.13'];

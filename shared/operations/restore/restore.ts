@@ -27,6 +27,7 @@ import {
 } from './guards.ts';
 import type { NodeIdentity } from '../../model/identity.ts';
 import { etcdNodes } from '../../spec/roles.ts';
+import { releasedStates } from '../../model/released-states.ts';
 
 export interface PlannedRestore extends PlannedOperation, Pick<Participants, 'requestedAt' | 'excluded'> {}
 
@@ -78,7 +79,9 @@ export const restore: Planner<RestoreRequest, PlannedRestore> = {
       return refuse(problem('restore.unknown-backup', { name: request.backup, known: backups.map(({ name }) => name) }));
     // the restore would delete the Node objects by which the deployment knows that its joins have succeeded
     if (!isDeployed(record))
-      return refuse(problem('cluster.not-now', { operation: 'restore', state: 'begun', en: 'Restore', zh: '恢复' }));
+      return refuse(
+        problem('cluster.not-now', { operation: 'restore', state: releasedStates['partly-deployed'], en: 'Restore', zh: '恢复' }),
+      );
     const origin = backup ? fromBackup(cluster, backup, participants, resultOf) : fromSurvivors(cluster, participants, resultOf);
     // the other checks would only distract from why there is nothing to continue from
     if (!backup && 'refused' in origin) return refuse(...origin.refused);

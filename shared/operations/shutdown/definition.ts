@@ -1,4 +1,4 @@
-import { clusterOperation, states } from '../operation.ts';
+import { clusterOperation } from '../operation.ts';
 import { shutDownRequest } from './request.ts';
 import * as steps from './steps.ts';
 import { everythingKept } from '../impact.ts';
@@ -7,8 +7,8 @@ import { whileDataIsWhole } from '../unfinished/declaration.ts';
 export const shutDownOperation = clusterOperation(shutDownRequest, {
   planner: async () => (await import('./shut-down.ts')).shutDown,
   // an interrupted shutdown leaves the cluster unresponsive
-  allowedIn: [states.running, states.degraded, states.credentialsRejected, states.unresponsive],
-  button: { request: { operation: 'shut-down' }, shownIn: [states.running, states.degraded, states.credentialsRejected] },
+  allowedIn: ['running', 'degraded', 'locked-out', 'unresponsive'],
+  button: { request: { operation: 'shut-down' }, shownIn: ['running', 'degraded', 'locked-out'] },
   steps: Object.values(steps),
   shutsDown: true,
   // not recorded: masters that it powers off would never learn that it has ended

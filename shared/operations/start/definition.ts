@@ -1,4 +1,4 @@
-import { clusterOperation, states } from '../operation.ts';
+import { clusterOperation } from '../operation.ts';
 import { startRequest } from './request.ts';
 import { startNode } from './steps.ts';
 import { everythingKept } from '../impact.ts';
@@ -6,9 +6,9 @@ import { whileDataIsWhole } from '../unfinished/declaration.ts';
 
 export const startOperation = clusterOperation(startRequest, {
   planner: async () => (await import('./start.ts')).start,
-  allowedIn: [states.running, states.degraded, states.unresponsive],
+  allowedIn: ['running', 'degraded', 'unresponsive'],
   // if no API server answers, the overview's advice has the button
-  button: { request: { operation: 'start' }, shownIn: [states.degraded] },
+  button: { request: { operation: 'start' }, shownIn: ['degraded'] },
   steps: [startNode],
   leaves: { change: 'nothing' },
   runsDuring: whileDataIsWhole,

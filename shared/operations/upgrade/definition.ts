@@ -2,7 +2,7 @@ import { localCommandLine } from '../../model/text/shell-quoting.ts';
 import type { Dialog, OperationSwitch } from '../dialog.ts';
 import { losePodsField, skipDrainField } from '../drain-fields.ts';
 import { servicesField } from '../monitor-fields.ts';
-import { clusterOperation, states } from '../operation.ts';
+import { clusterOperation } from '../operation.ts';
 import { stageRequest, unstageRequest, type UpgradeRequest, upgradeRequest } from './request.ts';
 import * as steps from './steps.ts';
 import { upgradeImpact } from './impact.ts';
@@ -41,7 +41,7 @@ const stageSwitch: OperationSwitch = {
 export const upgradeOperation = clusterOperation(upgradeRequest, {
   planner: async () => (await import('./upgrade.ts')).upgrade,
   // an interrupted upgrade may leave the only API server unresponsive
-  allowedIn: [states.running, states.degraded, states.unresponsive],
+  allowedIn: ['running', 'degraded', 'unresponsive'],
   steps: Object.values(steps),
   resumable: 'until-done',
   supersedesEarlierRuns: true,
@@ -86,7 +86,7 @@ export const upgradeOperation = clusterOperation(upgradeRequest, {
 /** Sends an upgrade's images and binaries to the nodes in advance. Resumable until another run has succeeded (`until-used`). */
 export const stageUpgradeOperation = clusterOperation(stageRequest, {
   planner: async () => (await import('./staging.ts')).stageUpgrade,
-  allowedIn: [states.running, states.degraded],
+  allowedIn: ['running', 'degraded'],
   readOnly: true,
   resumable: 'until-used',
   runsDuring: whileDataIsWhole,
@@ -132,7 +132,7 @@ export const stageUpgradeOperation = clusterOperation(stageRequest, {
 export const unstageUpgradeOperation = clusterOperation(unstageRequest, {
   planner: async () => (await import('./staging.ts')).unstageUpgrade,
   runsDuring: whileDataIsWhole,
-  allowedIn: [states.running, states.degraded],
+  allowedIn: ['running', 'degraded'],
   readOnly: true,
   resumable: 'until-used',
   impact: (_, { typicalSeconds }) => ({ kept: everythingKept, seconds: typicalSeconds }),

@@ -5,7 +5,7 @@ import { minorOf } from '../../catalog/upgrade-path.ts';
 import { findMount } from '../../cluster/facts/find-mount.ts';
 import type { Site } from '../../cluster/site.ts';
 import { diffSpecs } from '../../cluster/spec-differences.ts';
-import { isUnresponsive, unavailableNodes as listUnavailableNodes } from '../../cluster/state.ts';
+import { unavailableNodes as listUnavailableNodes } from '../../cluster/state.ts';
 import type { ImagePart } from '../../model/bundle.ts';
 import type { KubeNode } from '../../model/observed.ts';
 import { layout } from '../../model/layout.ts';
@@ -60,9 +60,10 @@ export function unavailableNodes(
   installed: readonly InstalledVersions[],
 ): Problem[] {
   const isResumed = installed.some((one) => one.isUpgradeInProgress);
-  const unhealthy = isUnresponsive(state)
-    ? nodes.filter(isControlPlane).map(({ name }) => name)
-    : listUnavailableNodes(state).map(({ host }) => host);
+  const unhealthy =
+    state.kind === 'unresponsive'
+      ? nodes.filter(isControlPlane).map(({ name }) => name)
+      : listUnavailableNodes(state).map(({ host }) => host);
   const unreadable = installed.filter(
     ({ node, controlPlane, kubeletFlags, etcd }) =>
       kubeletFlags === undefined || (node.master && controlPlane.length === 0) || (node.etcd && etcd === undefined),

@@ -14,7 +14,7 @@ import type { ClusterSpec } from '../../spec/cluster-spec.ts';
 import { kubeadmConfigMap, kubeletConfigMap } from '../../templates/cluster-settings.ts';
 import { snapshotCleanup } from '../planner/snapshot/steps.ts';
 import { type BackupFirst, backupFirst } from '../planner/snapshot/backup-first.ts';
-import { type ObservedCluster, type PlannedOperation, type Planner, states } from '../operation.ts';
+import { type ObservedCluster, type PlannedOperation, type Planner } from '../operation.ts';
 import {
   cordonedNodeWarnings,
   listKubeNodes,
@@ -90,7 +90,7 @@ export interface PlannedUpgrade extends PlannedOperation {
 export const upgrade: Planner<UpgradeRequest, PlannedUpgrade> = {
   queries,
   // a master may be starting after an interruption; each master's step checks the others itself
-  toleratesClusterState: (state) => state !== states.unresponsive,
+  toleratesClusterState: (state) => state !== 'unresponsive',
   workspaceBytes: ({ observed }) => Math.max(0, ...observed.hosts.map(({ etcd }) => etcd?.dbSize ?? 0)),
   plan: (cluster, request, resultOf) => {
     const cordons = resultOf(cordonsQuery(cluster.first));
@@ -167,7 +167,7 @@ export const upgrade: Planner<UpgradeRequest, PlannedUpgrade> = {
     const needsApplyAfterwards = settings.isReconfigured && masters.some((master) => !isBehind(master, version));
     const windowBlockers = [
       // without an API server nothing can be listed; a drain still stops at pods without a controller
-      ...(cluster.state.kind === states.unresponsive ? [] : drainFindings.refused),
+      ...(cluster.state.kind === 'unresponsive' ? [] : drainFindings.refused),
       ...(backup?.refused ?? []),
     ];
     return {

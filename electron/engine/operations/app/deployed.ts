@@ -1,7 +1,7 @@
 import { qualified } from '../../../../shared/cluster/apps/state.ts';
 import { isDeployed } from '../../../../shared/cluster/record.ts';
 import { type AppRequest, appOperation } from '../../../../shared/operations/app/definition.ts';
-import { refusalInState, states } from '../../../../shared/operations/operation.ts';
+import { refusalInState } from '../../../../shared/operations/operation.ts';
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
 import { listSpecCharts } from '../../cluster/apps/status.ts';
 import { identifyCluster } from '../../cluster/observe.ts';
@@ -16,7 +16,7 @@ async function connect(context: PrepareContext, signal: AbortSignal): Promise<Ap
   const spec = await loadSpecWithAccess(context.workspace, context.spec);
   const [found, fleet] = await surveyCluster(context, spec, await context.connect(spec), signal, { observe: identifyCluster });
   const { kind } = found.state;
-  if (!('record' in found) || !isDeployed(found.record) || (kind !== states.running && kind !== states.degraded))
+  if (!('record' in found) || !isDeployed(found.record) || (kind !== 'running' && kind !== 'degraded'))
     throw new ProblemError(refusalInState('app', appOperation.titles, kind));
   const { site } = found;
   const charts = listSpecCharts(context.spec).map(qualified);

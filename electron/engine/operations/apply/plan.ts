@@ -8,13 +8,7 @@ import {
   withNewClusterDefaults,
 } from '../../../../shared/cluster/frozen-defaults.ts';
 import { type ClusterRecord, isDeployed, isHalfChanged, listRecordedSpecs } from '../../../../shared/cluster/record.ts';
-import {
-  type ClusterState,
-  observedUidAndRevision,
-  deriveClusterState,
-  isUnresponsive,
-} from '../../../../shared/cluster/state.ts';
-import { states } from '../../../../shared/operations/operation.ts';
+import { type ClusterState, observedUidAndRevision, deriveClusterState } from '../../../../shared/cluster/state.ts';
 import { acceptedFor, unacceptedBlockers } from '../../../../shared/preflight/accept.ts';
 import { runChecks } from '../../../../shared/preflight/run.ts';
 import { type Finding, warning } from '../../../../shared/preflight/check.ts';
@@ -88,6 +82,7 @@ import { listBackups } from '../../workspace/backups/backups.ts';
 import { findEndpointHostType } from '../../../../shared/components/chosen.ts';
 import { namedSecretReader } from '../../cluster/material/named-secrets.ts';
 import { listNamedSecrets } from '../../../../shared/spec/free-form.ts';
+import { releasedStates } from '../../../../shared/model/released-states.ts';
 
 export interface ApplyOptions extends DeploymentOptions {
   /** How to treat manual edits that the plan would overwrite; by default they block it. `discard` reverts all other edits too. */
@@ -174,7 +169,7 @@ export async function prepareDeployment(
   if (state.kind !== 'foreign' && refused.length > 0)
     // the cluster may only look unresponsive because these hosts are unreachable
     throwAll(
-      isUnresponsive(state)
+      state.kind === 'unresponsive'
         ? [...fleet.unreachable, ...refused, ...repairFirstHint]
         : [...refused, ...fleet.unreachable, ...repairFirstHint],
     );
@@ -308,7 +303,10 @@ export async function prepareDeployment(
   const confirm = async (latest: Observation): Promise<void> => {
     const current = determineChanges(latest, await loadOrDeriveRecord(workspace, latest));
     if (current.refused.length > 0 || !isSameScope(current.scope, scope))
-      throwAll([problem('cluster.changed-meanwhile', { was: state.kind, is: current.state.kind }), ...current.refused]);
+      throwAll([
+        problem('cluster.changed-meanwhile', { was: releasedStates[state.kind], is: releasedStates[current.state.kind] }),
+        ...current.refused,
+      ]);
     if (state.kind === 'absent') await deleteRenewal(workspace.dir);
     await saveClusterPki(workspace, pki, storedPki);
     await repository?.save();
@@ -358,7 +356,7 @@ async function checkDeployedHealth(
   { kind }: ClusterState,
   signal: AbortSignal,
 ): Promise<ClusterCheckResult | undefined> {
-  const isCheckable = kind === states.running || kind === states.degraded || kind === states.unresponsive;
+  const isCheckable = kind === 'running' || kind === 'degraded' || kind === 'unresponsive';
   if (!isCheckable || !isDeployed(record)) return undefined;
   if (!record.nodes.some(({ name, master }) => master && observation.facts.has(name))) return undefined;
   // use the recorded spec, so that hosts about to join are not reported as faults

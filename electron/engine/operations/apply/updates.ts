@@ -5,7 +5,6 @@ import { editConflicts } from '../../../../shared/health/outdated/findings.ts';
 import { type Part, partId } from '../../../../shared/health/outdated/part.ts';
 import type { HoldReason } from '../../../../shared/health/problems/outdated.ts';
 import { chooseUpdates, type UpdatePolicy, type Updates } from '../../../../shared/operations/apply/updates.ts';
-import { states } from '../../../../shared/operations/operation.ts';
 import { renderParts } from '../../../../shared/operations/planner/parts/render.ts';
 import { listOpenRuns } from '../../../../shared/operations/unfinished/rules.ts';
 import type { Plan } from '../../../../shared/plan/plan.ts';
@@ -29,7 +28,7 @@ type Health = NonNullable<ClusterCheckResult['health']>;
 
 /** Whether the cluster is in a state for changes that nobody has asked for. */
 export const mayUpdate = ({ status, diagnoses, record, nodes }: Health): boolean =>
-  status.state.kind === states.running &&
+  status.state.kind === 'running' &&
   status.condition?.kind !== 'upgrade-paused' &&
   nodes.length === record.nodes.filter(({ joined }) => joined).length &&
   // a new version of an application may be what mends the API service or the webhook that fails

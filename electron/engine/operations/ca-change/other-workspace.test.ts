@@ -205,7 +205,7 @@ describe('a rotation in which a master dies for good', () => {
       await run(operator, after);
       expect(await findCaChange(operator.workspace)).toBeUndefined();
       for (const { name } of spec.nodes) expect(splitPem(read(`${pki}/ca.crt`, name))).toHaveLength(1);
-      expect(await operator.readState(spec)).toEqual({ kind: 'standing' });
+      expect(await operator.readState(spec)).toEqual({ kind: 'running' });
     },
   );
 });

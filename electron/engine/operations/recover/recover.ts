@@ -31,6 +31,7 @@ import { unfinishedCaChange } from '../../../../shared/cluster/certificates/ca-c
 import { isRotationKey } from '../../workspace/ca-change.ts';
 import { recordsDiffer, nextGeneration, unknownGenerations } from '../../../../shared/cluster/generation.ts';
 import type { NodeIdentity } from '../../../../shared/model/identity.ts';
+import { releasedStates } from '../../../../shared/model/released-states.ts';
 import { listReplicaHosts, findNewestReplica, type LoadedReplica, readReplicas } from '../../cluster/replicas.ts';
 import { currentUser } from '../../hosts/connection-context.ts';
 import { newRunId } from '../../workspace/run-id.ts';
@@ -164,8 +165,8 @@ function findClusterUid({ facts }: Observation): string {
 /** Rebuilds the record from the Node objects. @throws {ProblemError} `recover.not-standing`, `recover.unknown-nodes` */
 function rebuildRecord(uid: string, { observed, facts }: Observation, spec: ClusterSpec): ClusterRecord {
   const state = deriveClusterState(uid, undefined, observed);
-  const isRunning = state.kind === 'standing' && answeringMasters(observed).length > 0;
-  if (!isRunning) throw new ProblemError(problem('recover.not-standing', { state: state.kind }));
+  const isRunning = state.kind === 'running' && answeringMasters(observed).length > 0;
+  if (!isRunning) throw new ProblemError(problem('recover.not-standing', { state: releasedStates[state.kind] }));
   const objects = observed.hosts.flatMap(({ api }) => (api?.kind === 'answers' ? [api.nodes] : []))[0] ?? [];
   const isInSpec = (address: string) => spec.nodes.some((nodeSpec) => nodeAddressOf(nodeSpec) === address);
   // Node objects are written by kubelets, so none may claim the address or name of another node

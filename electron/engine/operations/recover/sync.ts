@@ -42,6 +42,7 @@ import { replaceDamagedRecord } from './damaged-files.ts';
 import { keyPairId } from './infer-ca-change.ts';
 import { formatSpecYaml } from './recover.ts';
 import { onlyControlPlane, hasEtcdRole } from '../../../../shared/spec/roles.ts';
+import { releasedStates } from '../../../../shared/model/released-states.ts';
 
 export interface SyncOptions {
   readonly workspace: Workspace;
@@ -171,7 +172,9 @@ function withLocalSshSettings(replicated: ClusterSpec, currentSpec: ClusterSpec,
 function withLiveNodes(uid: string, base: ClusterRecord, spec: ClusterSpec, { observed }: Observation): ClusterRecord {
   if (answeringMasters(observed).length === 0)
     // the cluster is not running
-    throw new ProblemError(problem('recover.not-standing', { state: deriveClusterState(uid, base, observed).kind }));
+    throw new ProblemError(
+      problem('recover.not-standing', { state: releasedStates[deriveClusterState(uid, base, observed).kind] }),
+    );
   const nodes = spec.nodes.flatMap((specNode) => {
     const recorded = identityOf(base, specNode.name);
     if (recorded?.nodeAddress === nodeAddressOf(specNode)) return [recorded];

@@ -2,7 +2,6 @@ import { changesBetween } from '../../../../shared/cluster/changes.ts';
 import { withFrozenDefaults } from '../../../../shared/cluster/frozen-defaults.ts';
 import { type ClusterRecord, listJoiningNodes, isDeployed } from '../../../../shared/cluster/record.ts';
 import { assembleSite } from '../../../../shared/cluster/site.ts';
-import { states } from '../../../../shared/operations/operation.ts';
 import { recordWithoutNodes } from '../../../../shared/operations/remove-node/remove-node.ts';
 import type { RemoveNodeRequest } from '../../../../shared/operations/remove-node/request.ts';
 import { acceptedFor, unacceptedBlockers } from '../../../../shared/preflight/accept.ts';
@@ -113,7 +112,7 @@ async function preflightSuccessors(
   throwAll(fleet.unreachable.filter(({ host = '' }) => joining.includes(host)));
 
   reportStage('check');
-  const assumedState = { kind: states.running };
+  const assumedState = { kind: 'running' } as const;
   const { scope, refused: blockers } = changesBetween({ spec: desiredSpec, record, state: assumedState, observed });
   // the input of the preflight checks: spec, host facts and bundle
   const masterToQuery = pickMasterToQuery(observed, record);

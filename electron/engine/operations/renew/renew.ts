@@ -5,7 +5,7 @@ import type { ClusterSpec } from '../../../../shared/spec/cluster-spec.ts';
 import { type RenewalStrategy, planRenewal, type Renewal, renewedLeaves } from '../../../../shared/operations/renew/renew.ts';
 import { inUpdateOrder } from '../../../../shared/operations/planner/rolling-update.ts';
 import { problem, ProblemError, throwAll } from '../../../../shared/problems/problem.ts';
-import { type ClusterState, isUnresponsive, wipedHosts } from '../../../../shared/cluster/state.ts';
+import { type ClusterState, wipedHosts } from '../../../../shared/cluster/state.ts';
 import { isAllowedInState, type RequestOf } from '../../../../shared/operations/requests.ts';
 import { renewalSummary } from '../../../../shared/operations/renew/summary.ts';
 import { saveClusterPki, loadClusterPki } from '../../cluster/material/cluster-material.ts';
@@ -16,6 +16,7 @@ import { createContextFactory, type Deployment, diffPlan } from '../deployment.t
 import { listWorkerNames } from '../../hosts/faulty-hosts.ts';
 import type { Prepare } from '../prepared-run.ts';
 import type { HostFacts } from '../../../../shared/model/facts.ts';
+import { releasedStates } from '../../../../shared/model/released-states.ts';
 import { checkCluster } from '../../cluster/status.ts';
 import { healthWarnings } from '../health.ts';
 import { reissueLeafCertificates, hasValidCertificates } from '../../cluster/material/reissue.ts';
@@ -54,8 +55,9 @@ export const prepareRenewal: Prepare<RequestOf<'renew'>> = async (
   const { state } = found;
   // halfway through an all-at-once renewal the API is down: the masters have new certificates and the kubelets old ones
   const mayRenew = (current: ClusterState) =>
-    isAllowedInState(current.kind, 'renew') || (isUnresponsive(current) && previousStrategy === allAtOnce);
-  if (!('record' in found) || !mayRenew(state)) throw new ProblemError(problem('cluster.no-renewal', { state: state.kind }));
+    isAllowedInState(current.kind, 'renew') || (current.kind === 'unresponsive' && previousStrategy === allAtOnce);
+  if (!('record' in found) || !mayRenew(state))
+    throw new ProblemError(problem('cluster.no-renewal', { state: releasedStates[state.kind] }));
   refuseWipedMasters(state);
   const { record, site, deriveState } = found;
   const now = new Date();
@@ -100,7 +102,9 @@ export const prepareRenewal: Prepare<RequestOf<'renew'>> = async (
       const currentState = deriveState(latest);
       // `locked-out`: TLS or authentication to the API fails, as with expired certificates
       if (!mayRenew(currentState) || (currentState.kind === 'locked-out' && strategy === rolling))
-        throw new ProblemError(problem('cluster.changed-meanwhile', { was: state.kind, is: currentState.kind }));
+        throw new ProblemError(
+          problem('cluster.changed-meanwhile', { was: releasedStates[state.kind], is: releasedStates[currentState.kind] }),
+        );
     },
     finish: () => writeHandoverFiles({ workspace, plan, spec }),
     contextOf,

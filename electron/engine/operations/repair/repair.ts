@@ -4,7 +4,7 @@ import { type Site, assembleSite } from '../../../../shared/cluster/site.ts';
 import { deriveDisplayState } from '../../../../shared/cluster/status.ts';
 import { formatBackupName } from '../../../../shared/cluster/backups/backup.ts';
 import type { DeferredValue } from '../../../../shared/model/content.ts';
-import { refusalInState, states } from '../../../../shared/operations/operation.ts';
+import { refusalInState } from '../../../../shared/operations/operation.ts';
 import { buildPlan } from '../../../../shared/operations/planner/plan.ts';
 import { repairOperation, type RepairRequest } from '../../../../shared/operations/repair/definition.ts';
 import { healthGate, planRepair, type RepairPlan } from '../../../../shared/operations/repair/repair.ts';
@@ -102,7 +102,7 @@ export function buildRepair(
  * Whether apply may repair the cluster. A shut-down cluster and a paused upgrade have their own commands to continue.
  */
 export const mayRepairInApply = ({ status }: Health): boolean =>
-  [states.running, states.degraded, states.unresponsive].some((kind) => kind === status.state.kind) &&
+  ['running', 'degraded', 'unresponsive'].some((kind) => kind === status.state.kind) &&
   deriveDisplayState(status) !== 'shut-down' &&
   status.condition?.kind !== 'upgrade-paused';
 

@@ -54,7 +54,7 @@ describe.each(['external', 'stacked'] as const)('with %s etcd and two lost maste
     for (const host of lost) await practice.onHost(host).reinstall();
     expect(await practice.operate({ operation: 'leave', nodes: lost, gone: 'replaced' }, { spec })).toMatchObject(success);
     expect((await practice.deploy({ spec })).result).toMatchObject(success);
-    expect([await practice.readState(spec), await hasSentinel('master-3')]).toEqual([{ kind: 'standing' }, true]);
+    expect([await practice.readState(spec), await hasSentinel('master-3')]).toEqual([{ kind: 'running' }, true]);
   });
 
   test('an interrupted restore is continued by the same command, also after a reboot', async () => {
@@ -115,5 +115,5 @@ test('masters that return before any data is replaced take part in the restore',
   for (const host of lost) await practice.onHost(host).start();
   await vi.waitFor(async () => expect(await hasSentinel('master-1')).toBe(true), { timeout: 20_000 });
   expect(await practice.operate(restore, { spec })).toMatchObject({ ...success, problems: [] });
-  expect([await practice.readState(spec), await hasSentinel()]).toEqual([{ kind: 'standing' }, true]);
+  expect([await practice.readState(spec), await hasSentinel()]).toEqual([{ kind: 'running' }, true]);
 });

@@ -1,11 +1,11 @@
-import { engineOperation, states } from '../../operation.ts';
+import { engineOperation } from '../../operation.ts';
 import { changeEndpointImpact, moveNodesImpact } from '../impact.ts';
 import { changeEndpointRequest, moveNodesRequest } from './request.ts';
 import { endpointSteps, nodeSteps } from './steps.ts';
 import { leavesAddresses } from '../unfinished.ts';
 
 /** A node that has lost its old address makes the cluster degraded, and so does an interrupted run. */
-const allowedIn = [states.running, states.degraded];
+const allowedIn = ['running', 'degraded'] as const;
 
 export const moveNodesOperation = engineOperation(moveNodesRequest, {
   allowedIn,

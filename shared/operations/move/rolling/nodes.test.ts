@@ -38,7 +38,7 @@ function planMove(name: string, hasOldAddress: boolean, views: Readonly<Record<s
   });
   const site = assembleSite(spec, clusterUid, buildAllFacts(spec, Object.fromEntries(facts)), buildTestBundle(spec), { record });
   const observed = buildObservedHosts(spec, views);
-  const cluster = { ...site, bundle: undefined, record, state: { kind: 'standing' as const }, observed, backups: [] };
+  const cluster = { ...site, bundle: undefined, record, state: { kind: 'running' as const }, observed, backups: [] };
   const request = { operation: 'move-nodes', requestedAt: '20260131-103005', hosts } as const;
   const planned = planWith(moveNodes, cluster, request, ({ argv }) => {
     if (argv.includes(layout.kubeletFlags)) return { status: 0, output: '--node-ip=10.9.9.9' };
