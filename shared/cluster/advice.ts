@@ -61,7 +61,6 @@ export function recommendActions(status: ClusterStatus): Advice[] {
   const displayState = deriveDisplayState(status);
   if (displayState === 'shut-down') return [{ kind: 'start', nodes: [] }];
   const isUp = isWorking(state);
-  const isUnresponsive = displayState === 'unresponsive';
   const areCredentialsRejected = displayState === 'locked-out';
   // an adopted cluster's hosts are replaced with the tool that installed it
   const lost = status.adopted ? new Set<string>() : lostHosts(status);
@@ -96,7 +95,7 @@ export function recommendActions(status: ClusterStatus): Advice[] {
     ...adviseForNodes(joining, 'finish-replacement'),
     ...adviseIf(isUpgrading, 'resume-upgrade'),
     ...adviseIf(isRepairUrgent, 'repair'),
-    ...adviseIf(isUnresponsive && !isUpgrading && !isOnlyLoginRefused && !status.adopted, 'start'),
+    ...adviseIf(displayState === 'unresponsive' && !isUpgrading && !isOnlyLoginRefused && !status.adopted, 'start'),
     // without the API a host that is off cannot be replaced
     ...adviseForNodes(isUp ? hosts.map(({ name }) => name).filter((name) => lost.has(name)) : [], 'replace'),
     ...adviseForNodes(

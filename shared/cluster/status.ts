@@ -354,9 +354,8 @@ export function deriveDisplayState(status: ClusterStatus): DisplayState {
   const { state, condition } = status;
   if (state.kind === 'partly-deployed' && state.initStarted) return 'init-started';
   const isFull = status.etcd.length > 0 && status.etcd.every((member) => alarmsOf(member).includes('NOSPACE'));
-  const isUnresponsive = state.kind === 'unresponsive';
-  if (isFull && (isWorking(state) || isUnresponsive)) return 'etcd-full';
-  if (condition?.kind === 'shut-down' && isUnresponsive) return condition.kind;
+  if (isFull && (isWorking(state) || state.kind === 'unresponsive')) return 'etcd-full';
+  if (condition?.kind === 'shut-down' && state.kind === 'unresponsive') return condition.kind;
   if (isWorking(state) && (condition?.kind === 'upgrade-paused' || condition?.kind === 'replacement-unfinished'))
     return condition.kind;
   return state.kind === 'running' && !isHealthy(status) ? 'unhealthy' : state.kind;

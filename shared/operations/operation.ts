@@ -227,3 +227,7 @@ export const engineOperation = <S extends RequestSchema>(
 /** The refusal of an operation that the cluster's state does not allow. */
 export const refusalInState = (operation: string, { en, zh }: Readonly<Record<Language, Titles>>, state: StateKind): Problem =>
   problem('cluster.not-now', { operation, state: releasedStates[state], en: en.name, zh: zh.name });
+
+/** The refusal of a plan that was made when the cluster was in another state. */
+export const refusalAfterChange = (planned: StateKind, current: StateKind): Problem =>
+  problem('cluster.changed-meanwhile', { was: releasedStates[planned], is: releasedStates[current] });

@@ -9,6 +9,7 @@ import {
   type Operation,
   type PlannedOperation,
   type Planner,
+  refusalAfterChange,
   refusalInState,
 } from '../../../shared/operations/operation.ts';
 import { acceptedFor, unacceptedBlockers } from '../../../shared/preflight/accept.ts';
@@ -51,7 +52,6 @@ import { type PrepareContext, type PreparedRun, withSummary } from './prepared-r
 import { withEndpointHosts } from '../../../shared/spec/endpoint-hosts.ts';
 import { probeEndpointHosts } from '../cluster/endpoint-hosts.ts';
 import { type HostQuery, type QueryResultLookup, indexQueryResults } from '../../../shared/operations/queries.ts';
-import { releasedStates } from '../../../shared/model/released-states.ts';
 import { namedSecretReader } from '../cluster/material/named-secrets.ts';
 
 /** In the engine, a planner may ask the hosts questions that depend on the answers to its queries. */
@@ -200,9 +200,7 @@ export async function prepareClusterOperation<Request extends AnyRequest, Planne
         !allowedIn.includes(currentKind) ||
         (currentKind !== state.kind && planner.toleratesClusterState?.(currentKind, request) !== true)
       )
-        throw new ProblemError(
-          problem('cluster.changed-meanwhile', { was: releasedStates[state.kind], is: releasedStates[currentKind] }),
-        );
+        throw new ProblemError(refusalAfterChange(state.kind, currentKind));
     },
     cleanup: [...snapshotCleanup(backup.steps), ...(intent.cleanup ?? [])],
     leavesOtherData: operation.readOnly === true && state.kind === 'split',

@@ -44,8 +44,7 @@ export function isCoveredByVerdict(status: ClusterStatus): boolean {
   const displayState = deriveDisplayState(status);
   if (status.health === undefined) return false;
   const isRunning = displayState === 'running' || displayState === 'unhealthy' || displayState === 'degraded';
-  const isUnresponsive = displayState === 'unresponsive';
-  return isRunning || (isUnresponsive && status.health.verdict === 'unknown');
+  return isRunning || (displayState === 'unresponsive' && status.health.verdict === 'unknown');
 }
 
 /** Returns the label and colour of the cluster's status. Only the verdict `healthy` is green, and a cluster that serves is not red. */

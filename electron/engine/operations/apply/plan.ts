@@ -82,7 +82,7 @@ import { listBackups } from '../../workspace/backups/backups.ts';
 import { findEndpointHostType } from '../../../../shared/components/chosen.ts';
 import { namedSecretReader } from '../../cluster/material/named-secrets.ts';
 import { listNamedSecrets } from '../../../../shared/spec/free-form.ts';
-import { releasedStates } from '../../../../shared/model/released-states.ts';
+import { refusalAfterChange } from '../../../../shared/operations/operation.ts';
 
 export interface ApplyOptions extends DeploymentOptions {
   /** How to treat manual edits that the plan would overwrite; by default they block it. `discard` reverts all other edits too. */
@@ -303,10 +303,7 @@ export async function prepareDeployment(
   const confirm = async (latest: Observation): Promise<void> => {
     const current = determineChanges(latest, await loadOrDeriveRecord(workspace, latest));
     if (current.refused.length > 0 || !isSameScope(current.scope, scope))
-      throwAll([
-        problem('cluster.changed-meanwhile', { was: releasedStates[state.kind], is: releasedStates[current.state.kind] }),
-        ...current.refused,
-      ]);
+      throwAll([refusalAfterChange(state.kind, current.state.kind), ...current.refused]);
     if (state.kind === 'absent') await deleteRenewal(workspace.dir);
     await saveClusterPki(workspace, pki, storedPki);
     await repository?.save();

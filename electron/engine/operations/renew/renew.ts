@@ -17,6 +17,7 @@ import { listWorkerNames } from '../../hosts/faulty-hosts.ts';
 import type { Prepare } from '../prepared-run.ts';
 import type { HostFacts } from '../../../../shared/model/facts.ts';
 import { releasedStates } from '../../../../shared/model/released-states.ts';
+import { refusalAfterChange } from '../../../../shared/operations/operation.ts';
 import { checkCluster } from '../../cluster/status.ts';
 import { healthWarnings } from '../health.ts';
 import { reissueLeafCertificates, hasValidCertificates } from '../../cluster/material/reissue.ts';
@@ -102,9 +103,7 @@ export const prepareRenewal: Prepare<RequestOf<'renew'>> = async (
       const currentState = deriveState(latest);
       // `locked-out`: TLS or authentication to the API fails, as with expired certificates
       if (!mayRenew(currentState) || (currentState.kind === 'locked-out' && strategy === rolling))
-        throw new ProblemError(
-          problem('cluster.changed-meanwhile', { was: releasedStates[state.kind], is: releasedStates[currentState.kind] }),
-        );
+        throw new ProblemError(refusalAfterChange(state.kind, currentState.kind));
     },
     finish: () => writeHandoverFiles({ workspace, plan, spec }),
     contextOf,
