@@ -9,6 +9,7 @@ import {
   type Operation,
   type PlannedOperation,
   type Planner,
+  refusalAfterChange,
   refusalInState,
 } from '../../../shared/operations/operation.ts';
 import { acceptedFor, unacceptedBlockers } from '../../../shared/preflight/accept.ts';
@@ -199,7 +200,7 @@ export async function prepareClusterOperation<Request extends AnyRequest, Planne
         !allowedIn.includes(currentKind) ||
         (currentKind !== state.kind && planner.toleratesClusterState?.(currentKind, request) !== true)
       )
-        throw new ProblemError(problem('cluster.changed-meanwhile', { was: state.kind, is: currentKind }));
+        throw new ProblemError(refusalAfterChange(state.kind, currentKind));
     },
     cleanup: [...snapshotCleanup(backup.steps), ...(intent.cleanup ?? [])],
     leavesOtherData: operation.readOnly === true && state.kind === 'split',

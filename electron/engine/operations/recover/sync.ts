@@ -42,6 +42,7 @@ import { replaceDamagedRecord } from './damaged-files.ts';
 import { keyPairId } from './infer-ca-change.ts';
 import { formatSpecYaml } from './recover.ts';
 import { onlyControlPlane, hasEtcdRole } from '../../../../shared/spec/roles.ts';
+import { releasedStates } from '../../../../shared/model/released-states.ts';
 
 export interface SyncOptions {
   readonly workspace: Workspace;
@@ -97,7 +98,7 @@ export async function syncWorkspace(
   const spec = withLocalSshSettings(applied ?? base.spec, currentSpec, extraHosts);
   return withHosts(spec, async (fleet, observation) => {
     // before `kubeadm init` the record has no identity that could stand in for a host's facts
-    if (base.stage === 'preparing') throwAll(fleet.unreachable);
+    if (base.stage === 'before-init') throwAll(fleet.unreachable);
     const run = await workspace.newRun();
     const merged = mustRebuildNodes ? withLiveNodes(uid, base, spec, observation) : { ...base, spec };
     const unknown = unknownGenerations(merged, replicas);
@@ -171,7 +172,9 @@ function withLocalSshSettings(replicated: ClusterSpec, currentSpec: ClusterSpec,
 function withLiveNodes(uid: string, base: ClusterRecord, spec: ClusterSpec, { observed }: Observation): ClusterRecord {
   if (answeringMasters(observed).length === 0)
     // the cluster is not running
-    throw new ProblemError(problem('recover.not-standing', { state: deriveClusterState(uid, base, observed).kind }));
+    throw new ProblemError(
+      problem('recover.not-standing', { state: releasedStates[deriveClusterState(uid, base, observed).kind] }),
+    );
   const nodes = spec.nodes.flatMap((specNode) => {
     const recorded = identityOf(base, specNode.name);
     if (recorded?.nodeAddress === nodeAddressOf(specNode)) return [recorded];
@@ -204,9 +207,15 @@ async function importMasterPki(
   const spec = { ...record.spec, nodes: record.spec.nodes.filter(({ name }) => identityOf(record, name)) };
   const masters = record.nodes.flatMap(({ name, master }) => (master ? [name] : []));
   if (!masters.some((name) => memberFacts.has(name))) throw new ProblemError(problem('recover.no-cluster', { hosts: masters }));
-  const site = assembleSite(spec, workspace.cluster.uid, record.stage === 'preparing' ? facts : memberFacts, noBundle.manifest, {
-    record,
-  });
+  const site = assembleSite(
+    spec,
+    workspace.cluster.uid,
+    record.stage === 'before-init' ? facts : memberFacts,
+    noBundle.manifest,
+    {
+      record,
+    },
+  );
   const known = { stored: await loadClusterPki(workspace, 'leave-out'), change: await readCaChange(workspace.dir) };
   const { pki: masterPki, change } = await readClusterPki(site, record, known, fleet, signal);
   const { certificates: storedCertificates = {}, secrets: storedSecrets = {} } = known.stored ?? {};
