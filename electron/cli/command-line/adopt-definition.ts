@@ -45,8 +45,8 @@ export const adoptDefinition = define(
     json: ['assessment', 'run'],
     examples: ['adopt 10.0.0.11 -w shop.barque --user ops --to shop.html', 'adopt --schedule-backup 6h -w shop.barque'],
     helpFooter: {
-      en: 'The address of one master is enough; separate multiple addresses with commas. The SSH secrets are named ssh.password, ssh.key and ssh.become. After adoption, these commands work with -w: `status`, `scan`, `certs list|renew|extend-ca`, `backup`, `restore`, `etcd defrag`, `node cordon|drain|uncordon`, `reboot`, `drill` and `resume`.',
-      zh: '只需一台 master 的地址，也可用逗号分隔多个地址。凭据名称为 ssh.password、ssh.key 和 ssh.become。此后可用 -w 执行 `status`、`scan`、`certs list|renew|extend-ca`、`backup`、`restore`、`etcd defrag`、`node cordon|drain|uncordon`、`reboot`、`drill` 和 `resume`。',
+      en: 'The address of one master is enough; separate multiple addresses with commas. The SSH secrets are named ssh.password, ssh.key and ssh.become. After adoption, these commands work with -w: `status`, `scan`, `certs list|renew|extend-ca`, `backup`, `restore`, `etcd defrag`, `node cordon|drain|uncordon`, `reboot`, `drill`, `app`, `kubeconfig`, `kubectl`, `helm` and `resume`.',
+      zh: '只需一台 master 的地址，也可用逗号分隔多个地址。凭据名称为 ssh.password、ssh.key 和 ssh.become。此后可用 -w 执行 `status`、`scan`、`certs list|renew|extend-ca`、`backup`、`restore`、`etcd defrag`、`node cordon|drain|uncordon`、`reboot`、`drill`、`app`、`kubeconfig`、`kubectl`、`helm` 和 `resume`。',
     },
   },
   async () => (await import('../commands/adopt.ts')).adoptCommand,

@@ -220,8 +220,8 @@ export const options = define({
   'keys-of': {
     value: { en: 'BACKUP', zh: '备份' },
     about: {
-      en: 'write this backup’s CAs and keys, unencrypted, to the tar archive that --to names',
-      zh: '将该备份中的 CA 和密钥以明文写入 --to 指定的 tar 文件',
+      en: 'write this backup’s CAs and keys to the ZIP archive that --to names',
+      zh: '将该备份中的 CA 和密钥写入 --to 指定的 ZIP 文件',
     },
   },
   undo: {

@@ -76,7 +76,7 @@ export const adoptProblems = {
       expected: 'a cluster that Barque deployed',
       remedies: [
         {
-          cli: 'With `-w`, these commands are supported: `status`, `diagnose`, `logs`, `scan`, `certs list|renew|extend-ca`, `backup`, `restore`, `etcd defrag`, `node cordon|drain|uncordon`, `reboot`, `drill`, `resume`, `adopt`',
+          cli: 'With `-w`, these commands are supported: `status`, `diagnose`, `logs`, `scan`, `certs list|renew|extend-ca`, `backup`, `restore`, `etcd defrag`, `node cordon|drain|uncordon`, `reboot`, `drill`, `app`, `kubeconfig`, `kubectl`, `helm`, `resume`, `adopt`',
           ui: 'Use the operations that are enabled in the cluster’s “Actions” menu',
         },
         'For everything else, use the tool that installed the cluster',
@@ -88,7 +88,7 @@ export const adoptProblems = {
       expected: '由 Barque 部署的集群',
       remedies: [
         {
-          cli: '使用 `-w` 时可用的命令：`status`、`diagnose`、`logs`、`scan`、`certs list|renew|extend-ca`、`backup`、`restore`、`etcd defrag`、`node cordon|drain|uncordon`、`reboot`、`drill`、`resume`、`adopt`',
+          cli: '使用 `-w` 时可用的命令：`status`、`diagnose`、`logs`、`scan`、`certs list|renew|extend-ca`、`backup`、`restore`、`etcd defrag`、`node cordon|drain|uncordon`、`reboot`、`drill`、`app`、`kubeconfig`、`kubectl`、`helm`、`resume`、`adopt`',
           ui: '请使用该集群“操作”菜单中可用的操作',
         },
         '其他操作请使用安装该集群的工具',

@@ -8,7 +8,7 @@ type OverBudget = { fault: string; probe: string; seconds: number; budget: numbe
 
 /** Why a failover drill does not start, or fails. */
 export const drillProblems = {
-  // the cluster is simulated
+  // only in the journals of 0.3.0
   'drill.practice': kind<None>({
     retry: false,
     en: () => ({
