@@ -344,13 +344,12 @@ verb_units() {
   TZ=UTC systemctl show -p Id -p LoadState -p ActiveState -p SubState -p UnitFileState -p ActiveEnterTimestamp -p ExecMainStartTimestamp -p Job -- "$@"
 }
 
-# SECONDS ARGV...: runs a short command, which is read-only unless it applies a resource. Most are written in Go, and kubectl spends a fifth
-# of its run time on garbage collection unless its heap may grow (https://go.dev/doc/gc-guide#GOGC).
+# SECONDS ARGV...: runs a short command, which is read-only unless it applies a resource.
 verb_run() {
   # prints kubectl's own error without the 0.1 s to start it; this happens on every node that has not joined yet
   if [ "${2##*/} ${3-}" = 'kubectl --kubeconfig' ] && [ -x "$2" ] && [ ! -e "${4-}" ]; then
     echo "error: stat $4: no such file or directory" >&2
     return 1
   fi
-  GOGC=400 timeout -k 5 "$@"
+  timeout -k 5 "$@"
 }

@@ -21,7 +21,8 @@ main() {
   esac
   IFS= read -r line && set -- $line && decode "$1" && state=$token && decode "$2" && run=$token && decode "$3" && PATH=$token || return
   HOME=$run # for kubectl's cache
-  export PATH HOME
+  GOGC=400  # kubectl and ctr spend a fifth of their run time on garbage collection unless their heap may grow
+  export PATH HOME GOGC
   # others may traverse but not list it: runc needs access as the user of a pod's user namespace
   [ -d "$run" ] || { mkdir -p "$run" && chmod 711 "$run"; }
   [ -d "$run" ] && echo "barque-node 1 $(id -u)" && serve
