@@ -114,7 +114,6 @@ export const covered: Readonly<Record<string, readonly string[]>> = {
   'user-access': engine('cluster/access', 'use-cases/kubeconfigs.ts'),
   secrets: engine('secrets', 'workspace/journal', 'cluster/material', 'operations/handover.ts'),
   killed: commands,
-  'resume-release': [...commands, ...clusterState, ...shared('operations/planner/control-plane.ts')],
   'join-interrupted': [...commands, ...shared('operations/planner/control-plane.ts')],
   distribute: [
     ...shared('bundle/distribution'),
@@ -187,13 +186,12 @@ export const covered: Readonly<Record<string, readonly string[]>> = {
     ...engine('cluster/endpoint-hosts.ts', 'cluster/lvs'),
   ],
   health: [...shared('health', 'operations/repair'), ...engine('cluster/examine', 'operations/repair', 'operations/health.ts')],
-  'old-release': clusterState,
-  converge: [
+  released: [
+    ...commands,
     ...clusterState,
-    ...shared('operations/planner', 'operations/apply', 'health/outdated', 'templates'),
-    ...engine('operations/apply'),
+    ...shared('operations', 'health', 'adopt', 'templates'),
+    ...engine('workspace', 'adopt', 'operations/apply'),
   ],
-  released: [...clusterState, ...shared('operations', 'health', 'adopt'), ...engine('workspace', 'adopt')],
   power: units,
   shutdown: [...shared('operations/shutdown', 'operations/start'), ...engine('resources/no-containers.ts')],
   move: [

@@ -55,7 +55,7 @@ export const operationRows: readonly OperationRow[] = [
     cases: [
       {
         label: { en: 'one minor version', zh: '一个次版本' },
-        scenarios: ['upgrade-first-release', 'upgrade-stacked'],
+        scenarios: ['upgrade-to-default', 'upgrade-stacked'],
         line: /^barque upgrade: (\d+) s/,
         partialLine: /^(barque resume|.* is rolled back):/,
       },

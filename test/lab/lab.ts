@@ -2,6 +2,7 @@
 export { labFromEnvironment, type Lab } from './settings.ts';
 export {
   up,
+  upAgain,
   down,
   off,
   on,

@@ -67,8 +67,8 @@ test('a row of the reliability table that names a part ignores the other parts',
     date: '2026-01-03',
     measured: ['away 344 ms at most; 0 of 463 writes failed'],
   };
-  expect(reliabilityOf({ 'move/power-cut': passed, 'move/rolling': rolling })).toContain(
-    '| `move/power-cut` | passed at 0123abcd |  |',
+  expect(reliabilityOf({ 'move-stacked/power-cut': passed, 'move-stacked/killed': rolling })).toContain(
+    '| `move-stacked/power-cut` | passed at 0123abcd |  |',
   );
 });
 

@@ -14,16 +14,16 @@ import {
   withoutPassAt,
 } from './round.ts';
 import { areas, forRelease, rotating, scenarios, findScenarios } from './scenarios/all.ts';
-import type { Sharing, SharingScenario } from './scenarios/shared-cluster.ts';
+import type { ClusterScenario, EtcdTopology } from './scenarios/standard-cluster.ts';
 
 const run = () => Promise.resolve();
-const fake = (name: string, expectedSeconds = 100, shares?: Omit<Sharing, 'run'>): SharingScenario => ({
+const fake = (name: string, expectedSeconds = 100, etcd?: EtcdTopology): ClusterScenario => ({
   name,
   shows: '',
   minutes: 1,
   expectedSeconds,
   run,
-  ...(shares && { shares: { ...shares, run } }),
+  ...(etcd && { standard: { etcd, run } }),
 });
 const ran = (day: number, more: Partial<Result> = {}): Result => ({
   commit: 'aaaa',
@@ -33,10 +33,10 @@ const ran = (day: number, more: Partial<Result> = {}): Result => ({
   measured: [],
   ...more,
 });
-const names = (some: readonly SharingScenario[]): string[] => some.map(({ name }) => name);
+const names = (some: readonly ClusterScenario[]): string[] => some.map(({ name }) => name);
 
 describe('choosing the lab scenarios for a time-limited run', () => {
-  const variants: Areas<SharingScenario> = { area: [[fake('a'), fake('b'), fake('c')]] };
+  const variants: Areas<ClusterScenario> = { area: [[fake('a'), fake('b'), fake('c')]] };
 
   test.each<[string, Results, string]>([
     ['that ran longest ago', { a: ran(3), b: ran(1), c: ran(2) }, 'b'],
@@ -83,14 +83,15 @@ describe('choosing the lab scenarios for a time-limited run', () => {
     ).toEqual(['c', 'd']);
   });
 
-  test('groups scenarios that share a cluster, and runs those that change the cluster last', () => {
+  test('groups scenarios that can start from one snapshot', () => {
     const some = [
-      ...[fake('smoke'), fake('alone')],
-      fake('breaks', 100, { etcd: 'external', leaves: 'changed' }),
-      fake('stacked', 100, { etcd: 'stacked', leaves: 'healthy' }),
-      fake('keeps', 100, { etcd: 'external', leaves: 'healthy' }),
+      fake('smoke'),
+      fake('alone'),
+      fake('a', 100, 'external'),
+      fake('b', 100, 'stacked'),
+      fake('c', 100, 'external'),
     ];
-    expect(names(inPlayingOrder(some))).toEqual(['smoke', 'keeps', 'breaks', 'stacked', 'alone']);
+    expect(names(inPlayingOrder(some))).toEqual(['smoke', 'a', 'c', 'b', 'alone']);
     expect(totalSeconds(some, {})).toBe(500 - 80);
   });
 });
@@ -136,14 +137,14 @@ describe('the scenarios of the lab', () => {
   test('are found by name or by name prefix', () => {
     expect(names(findScenarios(['power/4-5', 'upgrade']))).toEqual(['power/4-5', 'upgrade']);
     expect(names(findScenarios(['power']))).toEqual(['power/1-3', 'power/4-5']);
-    expect(names(findScenarios(['life']))).toEqual(['life-stacked', 'life-external']);
+    expect(names(findScenarios(['life']))).toEqual(['life-stacked']);
     expect(() => findScenarios(['none'])).toThrow("no scenario 'none'");
   });
 
-  test('are part of regular lab runs, except the release-only scenarios (VMs, conformance, pairs, manual installation)', () => {
-    expect(names(forRelease).join(' ')).toBe(
-      'readme readme-cluster mixed-systems selinux patch-vm cloud-image nfs lvs lvs-members released/0.2.0 released/0.3.0 released/0.4.0 converge/0.2.0 converge/0.3.0 converge/0.4.0 converge/0.5.0 released/adopted etcd-hosts/operations etcd-hosts/move etcd-hosts/upgrade alerts-and-volumes logins-and-ingress site-add-ons dual-stack-calico-operations conformance-upgraded life-external pairs classic',
-    );
+  test('of a release cover every area, and begin with smoke as a round does', () => {
+    const absent = Object.entries(areas).filter(([, behaviours]) => !behaviours.flat().some((one) => forRelease.includes(one)));
+    expect(absent.map(([area]) => area)).toEqual([]);
+    expect(forRelease[0]?.name).toBe('smoke');
     expect(rotating[0]?.name).toBe('smoke');
   });
 });

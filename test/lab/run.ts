@@ -26,14 +26,15 @@ import {
   withoutPassAt,
 } from './round.ts';
 import { areas, forRelease, rotating, scenarios, findScenarios } from './scenarios/all.ts';
-import type { SharingScenario } from './scenarios/shared-cluster.ts';
+import type { ClusterScenario } from './scenarios/standard-cluster.ts';
 import type { Scenario } from './scenarios/stage.ts';
 import { runSequence } from './sequence.ts';
+import { removeSnapshot } from './snapshot.ts';
 
 const usage = `npm run test:lab -- [OPTION...] [SCENARIO...]     a round, unless scenarios are named; it is recorded, and can be resumed
 
-  --release         a round, and the scenarios that no round has: virtual machines, conformance, classic
-  --all             every scenario and variant; recorded and resumed like a round
+  --release         what a release must pass, in about six hours; recorded and resumed like a round
+  --all             every scenario and variant, in the same way
   --within SECONDS  the scenarios whose code has changed since they passed, except smoke, as far as they fit into this time
   --base COMMIT     with --within: changed since this commit; with --all: not passed at this commit or a later one
   --prepare         install and build what smoke needs, and start nothing; exit status ${labUnavailableStatus} if this machine cannot run the lab
@@ -61,7 +62,7 @@ const options = {
 const lab = labFromEnvironment();
 
 /** The round of this commit: the one that was begun, or a new one of the scenarios that this machine can run. */
-async function roundAt(commit: string): Promise<SharingScenario[]> {
+async function roundAt(commit: string): Promise<ClusterScenario[]> {
   const begun = readRound();
   if (begun?.commit === commit) return begun.scenarios.flatMap((name) => scenarios.filter((one) => one.name === name));
   const unable = new Set<Scenario>();
@@ -78,7 +79,7 @@ async function roundAt(commit: string): Promise<SharingScenario[]> {
 }
 
 /** The candidates of a run with a time limit, without those that would first have to build programs. */
-async function changedAndCached(base: string | undefined): Promise<{ wanted: SharingScenario[]; cold: number }> {
+async function changedAndCached(base: string | undefined): Promise<{ wanted: ClusterScenario[]; cold: number }> {
   const results = readResults();
   const hasChanged = (name: string) =>
     (base === undefined ? findOutdatedReason(name, results[name]) : changedSince(name, base)) !== undefined;
@@ -91,7 +92,7 @@ async function changedAndCached(base: string | undefined): Promise<{ wanted: Sha
   const unproven = rotating.filter(({ name }) => !hasPassedUnattended(results[name])).map(({ name }) => name);
   if (unproven.length > 0) say(`not tried, because no pass is recorded: ${unproven.join(' ')}`);
   const isWarm = (await hasFileSystems(lab)) && (await hasKits(defaultVersion)(lab));
-  const wanted: SharingScenario[] = [];
+  const wanted: ClusterScenario[] = [];
   for (const scenario of candidates) if (isWarm && ((await scenario.isCached?.(lab)) ?? true)) wanted.push(scenario);
   const cold = candidates.filter((one) => !wanted.includes(one)).map(({ name }) => name);
   if (cold.length > 0) say(`did not fit, because programs would have to be built first: ${cold.join(' ')}`);
@@ -159,14 +160,12 @@ async function main(args: readonly string[]): Promise<number> {
   // the time counts from the start of this process
   const secondsLeft = () => Number(within ?? Infinity) - process.uptime();
 
-  const round = isResumable && !values.all && commit !== undefined ? await roundAt(commit) : undefined;
+  const round = isResumable && !values.all && !values.release && commit !== undefined ? await roundAt(commit) : undefined;
   const { wanted, cold } =
     within === undefined
       ? {
           cold: 0,
-          wanted: isResumable
-            ? [...(round ?? inPlayingOrder(rotating)), ...(values.release || values.all ? forRelease : [])]
-            : inPlayingOrder(findScenarios(names)),
+          wanted: round ?? inPlayingOrder(values.release ? forRelease : values.all ? scenarios : findScenarios(names)),
         }
       : await changedAndCached(values.base);
   const due = values.all && values.base !== undefined ? withoutPassAt(commitsSince(values.base), wanted, before) : wanted;
@@ -189,7 +188,7 @@ async function main(args: readonly string[]): Promise<number> {
   let isUnable = missing.length > 0;
 
   if (!isUnable && remaining.some(fits)) {
-    const release = await claimLab(lab, () => down(lab));
+    const release = await claimLab(lab, () => down(lab).then(() => removeSnapshot(lab)));
     if ((await list(lab).catch(() => [])).length > 0) {
       await release();
       throw new TypeError(`a lab is up in ${lab.root}: npm run lab -- down`);

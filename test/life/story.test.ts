@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { lifeVariants, labStory } from '../lab/scenarios/life/life.ts';
+import { labStory } from '../lab/scenarios/life/life.ts';
 import { episodeKinds, generateStory, parseStory, rareKinds } from './story.ts';
 
 it('a generated operation sequence has the requested length, and is the same for the same seed', async () => {
@@ -9,20 +9,12 @@ it('a generated operation sequence has the requested length, and is the same for
   expect(await story(1)).not.toEqual(await story(2));
 });
 
-it('the lab’s seeds cover every kind of disruption', async () => {
-  const drawn = (await Promise.all(lifeVariants.map(({ seed, masters }) => labStory(seed, masters)))).flat();
-  const disruptions = new Set(drawn.flatMap((one) => one.disruptions).flatMap((one) => one?.kind ?? []));
+it('the lab’s story has every operation but the rollback once, and every kind of disruption', async () => {
+  const story = await labStory();
+  expect(story.map(({ kind }) => kind).sort()).toEqual(episodeKinds.filter((kind) => kind !== 'go back').sort());
+  const disruptions = new Set(story.flatMap((one) => one.disruptions).flatMap((one) => one?.kind ?? []));
   expect([...disruptions].sort()).toEqual(['fault', 'kill', 'power cut']);
 });
-
-it.each(lifeVariants)(
-  'the operation sequence of life-$name has every operation but the rollback once, an upgrade and a disruption',
-  async ({ seed, masters }) => {
-    const story = await labStory(seed, masters);
-    expect(story.map(({ kind }) => kind).sort()).toEqual(episodeKinds.filter((kind) => kind !== 'go back').sort());
-    expect(story.some(({ disruptions }) => disruptions.some(Boolean))).toBe(true);
-  },
-);
 
 it('rare episodes are inserted without changing the rest of a story, and a rollback stays last', async () => {
   const options = { operations: 5, masters: 3, upgrades: true, goesBack: true, disruptionEvery: 2 };

@@ -25,21 +25,20 @@ import { withLvs } from './endpoints/lvs.ts';
 import { etcdFull } from './etcd-full.ts';
 import { firewall } from './firewall.ts';
 import { hardening } from './hardening/hardening.ts';
-import { healthApply, healthFaults, healthPredictions, healthReleased } from './health/health.ts';
+import { healthApply, healthFaults, healthPredictions } from './health/health.ts';
 import { hostile } from './hostile.ts';
 import { applyGuards } from './in-use/apply-guards.ts';
 import { joinInterrupted } from './join-interrupted.ts';
 import { killed } from './killed.ts';
 import { kubeletFails } from './kubelet-fails.ts';
 import { largeBackup } from './large-backup.ts';
-import { lifeExternal, lifeStacked } from './life/life.ts';
+import { lifeStacked } from './life/life.ts';
 import { pairs } from './life/pairs.ts';
 import { manifests } from './manifests/manifests.ts';
 import { matrix } from './matrix.ts';
 import { members } from './members/members.ts';
 import { neighbours } from './neighbours.ts';
 import { nodeLocal } from './node-local.ts';
-import { oldRelease } from './old-release.ts';
 import { onSite } from './on-site.ts';
 import { calico, canal } from './pod-network/calico.ts';
 import { cilium, ciliumOperations } from './pod-network/cilium.ts';
@@ -58,17 +57,17 @@ import { handOver } from './hand-over.ts';
 import { recover } from './recover.ts';
 import { refusals } from './refusals.ts';
 import { registry } from './registry.ts';
-import { convergeScenarios } from './converge.ts';
-import { released } from './released.ts';
+import { newestRelease } from './released/newest.ts';
+import { oldestRelease } from './released/oldest.ts';
+import { resumeRelease } from './released/resume.ts';
 import { removeWorker } from './remove-worker.ts';
 import { renew } from './renew.ts';
 import { reset } from './reset.ts';
 import { restore } from './restore.ts';
-import { resumeRelease } from './resume-release.ts';
 import { scheduledBackup } from './scheduled-backup.ts';
 import { survivor } from './survivor.ts';
 import { secrets } from './secrets.ts';
-import type { SharingScenario } from './shared-cluster.ts';
+import type { ClusterScenario } from './standard-cluster.ts';
 import { moves } from './move.ts';
 import { moveEndpoint } from './move-rolling.ts';
 import { patch, patchVm } from './patch.ts';
@@ -81,14 +80,7 @@ import { shutdown } from './shutdown.ts';
 import { smoke } from './smoke.ts';
 import { stacked } from './stacked.ts';
 import { tenYears } from './ten-years.ts';
-import {
-  upgrade,
-  upgradeEqualsNew,
-  upgradeFirstRelease,
-  upgradeOldEtcd,
-  upgradeStacked,
-  upgradeToDefault,
-} from './upgrade/upgrade.ts';
+import { upgrade, upgradeEqualsNew, upgradeOldEtcd, upgradeStacked, upgradeToDefault } from './upgrade/upgrade.ts';
 import { userAccess } from './user-access.ts';
 import { oldestVersion } from './versions.ts';
 import { mixedSystems } from './vm/mixed-systems.ts';
@@ -98,10 +90,10 @@ import { diagnostics } from './wizard/diagnostics.ts';
 import { wizard } from './wizard/wizard.ts';
 import { etcdHostScenarios } from './etcd-hosts.ts';
 
-const each = (...distinct: SharingScenario[]): Variants<SharingScenario>[] => distinct.map((one) => [one]);
+const each = (...distinct: ClusterScenario[]): Variants<ClusterScenario>[] => distinct.map((one) => [one]);
 
 /** The scenarios that a round chooses from, by area of behaviour. An inner list has variants of one behaviour. */
-export const areas: Areas<SharingScenario> = {
+export const areas: Areas<ClusterScenario> = {
   deployment: each(smoke),
   'versions and combinations': [[stacked, oldestVersion], matrix, ...each(ownNetwork, manifests)],
   'pod network': [
@@ -121,7 +113,7 @@ export const areas: Areas<SharingScenario> = {
     windows,
   ),
   'bundles and applications': each(bundle, registry, applications, addOns, appLife, adoptedApp, throughUi, supplied),
-  'interrupted deployments': [...each(killed, joinInterrupted, distribute, reconnect, kubeletFails), resumeRelease],
+  'interrupted deployments': each(killed, joinInterrupted, distribute, reconnect, kubeletFails),
   UI: each(wizard),
   certificates: [[autoRenewal, autoRenewalStacked], ...each(renew, extendCa, rotateCa, companyCa, tenYears)],
   'backup and restore': [
@@ -131,30 +123,20 @@ export const areas: Areas<SharingScenario> = {
     ...each(restore, scheduledBackup, etcdFull, largeBackup, dataGuards, recover, handOver),
   ],
   failover: [drills, ...each(endpoints, drillDefects, drillKilled, nodeLocal)],
-  'health and repair': [healthFaults, ...each(diagnostics, healthPredictions, healthApply, healthReleased)],
+  'health and repair': [healthFaults, ...each(diagnostics, healthPredictions, healthApply)],
   security: each(firewall, secrets, hostile, hardening, userAccess),
   'adding and removing nodes': [members, ...each(addWorkers, removeWorker, reset, neighbours)],
-  // a year of operation is no area: in every round, it would leave no time for other long scenarios
-  'changing a cluster': [reconfigure, applyGuards, [lifeStacked]],
+  'changing a cluster': [reconfigure, applyGuards],
   'power and shutdown': [power, [shutdown]],
   'new addresses': [moves, [moveEndpoint]],
-  upgrade: each(
-    patch,
-    upgrade,
-    upgradeToDefault,
-    upgradeStacked,
-    upgradeFirstRelease,
-    upgradeOldEtcd,
-    upgradeEqualsNew,
-    oldRelease,
-  ),
+  upgrade: each(patch, upgrade, upgradeToDefault, upgradeStacked, upgradeOldEtcd, upgradeEqualsNew),
 };
 
 /** Every scenario that comes up in rounds, `smoke` first. */
-export const rotating: readonly SharingScenario[] = Object.values(areas).flat(2);
+export const rotating: readonly ClusterScenario[] = Object.values(areas).flat(2);
 
-/** Scenarios that run only for a release: virtual machines, earlier releases, the longest ones and the frozen classic procedure. */
-export const forRelease: readonly SharingScenario[] = [
+/** Virtual machines, earlier releases, the longest scenarios and the frozen classic procedure. */
+const outsideRounds: readonly ClusterScenario[] = [
   readme,
   readmeCluster,
   mixedSystems,
@@ -163,8 +145,9 @@ export const forRelease: readonly SharingScenario[] = [
   cloudImage,
   nfs,
   ...withLvs,
-  ...released,
-  ...convergeScenarios,
+  oldestRelease,
+  newestRelease,
+  resumeRelease,
   releasedAdopted,
   ...etcdHostScenarios,
   alertsAndVolumes,
@@ -172,18 +155,18 @@ export const forRelease: readonly SharingScenario[] = [
   siteAddOns,
   dualStackOperations,
   conformanceUpgraded,
-  lifeExternal,
+  lifeStacked,
   pairs,
   classic,
 ];
 
-export const scenarios: readonly SharingScenario[] = [...rotating, ...forRelease];
+export const scenarios: readonly ClusterScenario[] = [...rotating, ...outsideRounds];
 
 /**
  * Finds scenarios by name. Without an exact match, a name is a prefix: `power` selects `power/*`, and `matrix` all `matrix-*`.
  * @throws TypeError for a name that matches none
  */
-export function findScenarios(names: readonly string[]): SharingScenario[] {
+export function findScenarios(names: readonly string[]): ClusterScenario[] {
   const wanted = names.flatMap((name) => {
     const found = [name, `${name}/`, `${name}-`]
       .map((prefix, at) => scenarios.filter((one) => (at === 0 ? one.name === name : one.name.startsWith(prefix))))
@@ -193,3 +176,35 @@ export function findScenarios(names: readonly string[]): SharingScenario[] {
   });
   return scenarios.filter((one) => wanted.includes(one));
 }
+
+/** What fits into a night: every area, what is new since the last release, the README, earlier releases, a year's life and conformance. */
+export const forRelease: readonly ClusterScenario[] = findScenarios([
+  'smoke',
+  'stacked',
+  'dual-stack-preflight',
+  'clients',
+  'app/life',
+  'killed',
+  'wizard',
+  'renew',
+  'survivor/external',
+  'hand-over',
+  'drill/keepalived',
+  'health-faults/two-members',
+  'user-access',
+  'add-workers',
+  'reconfigure/nodes-and-network',
+  'power/4-5',
+  'move/master-lost',
+  'upgrade-to-default',
+  'readme',
+  'readme-cluster',
+  'cloud-image',
+  'nfs',
+  'released',
+  'etcd-hosts',
+  'alerts-and-volumes',
+  'logins-and-ingress',
+  'conformance-upgraded',
+  'life-stacked',
+]);

@@ -15,7 +15,7 @@ import { kubectlOutside } from './kubectl.ts';
 import { checkNothingToApply, deploySiteWorkloads, runKilledInEachStep } from './move-checks.ts';
 import { moveRolling } from './move-rolling.ts';
 import { newestBackup } from './operator.ts';
-import { onStandardCluster, type SharingScenario } from './shared-cluster.ts';
+import { onStandardCluster, type ClusterScenario } from './standard-cluster.ts';
 import type { Stage } from './stage.ts';
 import { until } from './until.ts';
 import { type Cluster, verifyClusterExternally, verifyVip } from './verify-cluster.ts';
@@ -29,22 +29,20 @@ const scenario = (
   name: string,
   shows: string,
   expectedSeconds: number,
-  how: Pick<SharingScenario, 'run' | 'shares'>,
-): SharingScenario => ({
+  how: Pick<ClusterScenario, 'run' | 'standard'>,
+): ClusterScenario => ({
   name,
   shows: `new addresses ${shows}`,
   minutes: 30,
   expectedSeconds,
   ...how,
 });
-const swapped = 'after a power cut under writes, with two masters swapped';
 
 /** After each move it is the same cluster, no write is lost, and no old address is left. */
-export const moves: readonly SharingScenario[] = [
+export const moves: readonly ClusterScenario[] = [
   scenario('move/in-use', 'after a shutdown, with workloads, manual edits and a webhook that fails closed', 420, {
     run: async (stage) => moveInUse(stage, await deploy(stage, { workers: 2 })),
   }),
-  scenario('move/power-cut', swapped, 280, onStandardCluster('external', 'changed', moveSwapped)),
   scenario('move/rolling', 'for the VIP, a master and a worker, while a client writes', 800, {
     run: async (stage) => moveRolling(stage, await deploy(stage, { workers: 2 })),
   }),
@@ -52,17 +50,22 @@ export const moves: readonly SharingScenario[] = [
     'move/master-lost',
     'while one of three masters does not boot; it rejoins later with its old data',
     360,
-    onStandardCluster('external', 'changed', moveWithoutMaster),
+    onStandardCluster('external', moveWithoutMaster),
   ),
   scenario('move/after-restore', 'after one master was restored alone; the other two boot with the old data', 360, {
     run: async (stage) => moveAfterRestore(stage, await deploy(stage, { masters: 3, workers: 0 })),
   }),
-  scenario('move-stacked/power-cut', `with stacked etcd, ${swapped}`, 280, onStandardCluster('stacked', 'changed', moveSwapped)),
+  scenario(
+    'move-stacked/power-cut',
+    'with stacked etcd, after a power cut under writes, with two masters swapped',
+    280,
+    onStandardCluster('stacked', moveSwapped),
+  ),
   scenario(
     'move-stacked/killed',
     'with stacked etcd, whose manifests are JSON; Barque is killed in each step',
     420,
-    onStandardCluster('stacked', 'changed', moveKilled),
+    onStandardCluster('stacked', moveKilled),
   ),
 ];
 

@@ -1,16 +1,12 @@
 import assert from 'node:assert/strict';
-import { isOutdatedFinding } from '../../../../shared/cluster/health-report.ts';
 import { layout } from '../../../../shared/model/layout.ts';
-import { allButForwarding, onNode } from '../../lab.ts';
-import { checkReapplyIsNoOp, prepareLab, expectSuccess } from '../deploy.ts';
+import { onNode } from '../../lab.ts';
+import { checkReapplyIsNoOp, expectSuccess } from '../deploy.ts';
 import { runDrill } from '../drill/measured.ts';
 import { getObjects, isReady, kubectlOutside } from '../kubectl.ts';
 import type { Cluster } from '../verify-cluster.ts';
-import { hasKits } from '../../kit/kit.ts';
-import { buildRelease, findMissingCommit, releasedKubernetes, releases } from '../releases.ts';
-import { type EtcdTopology, onStandardCluster, type SharingScenario } from '../shared-cluster.ts';
-import type { Scenario, Stage } from '../stage.ts';
-import { readStartTimes } from '../in-use/cluster-state.ts';
+import { type EtcdTopology, onStandardCluster, type ClusterScenario } from '../standard-cluster.ts';
+import type { Stage } from '../stage.ts';
 import { until } from '../until.ts';
 import { faultGroups } from './faults.ts';
 import { injectAndRepair } from './inject.ts';
@@ -66,97 +62,66 @@ async function checkHiddenFaultsRepaired(stage: Stage, cluster: Cluster): Promis
   });
 }
 
-function faultsScenario(name: string, etcd: EtcdTopology, from: number, to?: number): SharingScenario {
+function faultsScenario(name: string, etcd: EtcdTopology, from: number, to?: number): ClusterScenario {
   const groups = faultGroups(etcd).slice(from, to);
   return {
     name,
     shows: `with ${etcd} etcd, each fault is named with its host, and most are repaired: ${groups.map(({ title }) => title).join('; ')}`,
     minutes: 30,
     expectedSeconds: 90 + 75 * groups.length,
-    ...onStandardCluster(etcd, 'healthy', async (stage, cluster) => {
+    ...onStandardCluster(etcd, async (stage, cluster) => {
       await checkHealthy(stage, cluster, `keepalived, ${etcd} etcd`);
       await injectAndRepair(stage, cluster, groups);
     }),
   };
 }
 
-export const healthFaults: readonly SharingScenario[] = [
+export const healthFaults: readonly ClusterScenario[] = [
   faultsScenario('health-faults-stacked/files', 'stacked', 0, 5),
   faultsScenario('health-faults/etcd-and-edits', 'external', 5),
-  faultsScenario('health-faults-stacked/etcd-and-edits', 'stacked', 5),
+  // the later groups do not depend on the topology
+  faultsScenario('health-faults-stacked/etcd', 'stacked', 5, 12),
   {
     name: 'health-faults/paths',
     shows: 'broken paths between parts that run, one at a time: status names each, and an observer confirms it',
     minutes: 45,
     expectedSeconds: 900,
-    ...onStandardCluster('external', 'healthy', plantBrokenPaths),
+    ...onStandardCluster('external', plantBrokenPaths),
   },
   {
     name: 'health-faults/restarts',
     shows: 'ten faults that strike only at the next restart: status names each beforehand, and the restart confirms it',
     minutes: 40,
     expectedSeconds: 600,
-    ...onStandardCluster('stacked', 'changed', plantRestartFaults),
+    ...onStandardCluster('stacked', plantRestartFaults),
   },
   {
     name: 'health-faults/two-members',
     shows: 'one member goes on alone with --force-new-cluster, and one repair adds the other two again',
     minutes: 30,
     expectedSeconds: 300,
-    ...onStandardCluster('external', 'changed', rejoinTwoMembers),
+    ...onStandardCluster('external', rejoinTwoMembers),
   },
 ];
 
-export const healthPredictions: SharingScenario = {
+export const healthPredictions: ClusterScenario = {
   name: 'health-predictions',
   shows: 'five seeded combinations of lost components and blocked paths: a power cut of a master ends as status predicted',
   minutes: 35,
   expectedSeconds: 670,
   // these have both outcomes
-  ...onStandardCluster('stacked', 'changed', (stage, cluster) => checkPredictions(stage, cluster, 1, 5)),
+  ...onStandardCluster('stacked', (stage, cluster) => checkPredictions(stage, cluster, 1, 5)),
 };
 
-export const healthApply: SharingScenario = {
+export const healthApply: ClusterScenario = {
   name: 'health-apply',
   shows: 'a cluster with Ready nodes that has lost its redundancy is reported, is repaired by apply, and passes the drill',
   minutes: 30,
-  ...onStandardCluster('external', 'healthy', async (stage, cluster) => {
+  ...onStandardCluster('external', async (stage, cluster) => {
     await checkHiddenFaultsRepaired(stage, cluster);
     await checkReapplyIsNoOp(stage, cluster.operator);
     await stage.check('the drill passes', async () => {
       await expectSuccess(runDrill(stage, cluster));
     });
   }),
-};
-
-export const healthReleased: Scenario = {
-  name: 'health-released',
-  shows: `a cluster made by ${releases.third} has no fault but being outdated, and its lost files are made again without a baseline`,
-  minutes: 20,
-  lacks: () => findMissingCommit(releases.third),
-  isCached: hasKits(releasedKubernetes),
-  run: async (stage) => {
-    const { lab, step } = stage;
-    const program = await buildRelease(stage, releases.third);
-    const cluster = await prepareLab(stage, { version: releasedKubernetes, etcd: 'stacked', without: allButForwarding });
-    const { operator } = cluster;
-    await step(`deployed by ${releases.third}`, () => expectSuccess(operator.run('apply', { program })));
-    await checkHealthy(stage, cluster, `made by ${releases.third}`, 0, { isOfEarlierRelease: true });
-    const started = await readStartTimes(lab, ['m1']);
-    await step('delete files that only kubeadm and the templates can regenerate', async () => {
-      await onNode(lab, 'm2', `cd ${layout.staticPods} && rm kube-scheduler.yaml keepalived.yaml && : >kube-apiserver.yaml`);
-      await onNode(lab, 'm3', `: >${layout.staticPods}/etcd.yaml && rm ${layout.kubeletFlags}`);
-      await onNode(lab, 'w1', `: >${layout.kubeletConfig} && rm ${layout.containerdConfig} && systemctl restart kubelet`);
-      const { findings } = await readHealth(stage, operator);
-      assert.equal(findings.filter(({ problem }) => problem.code === 'drift.file-lost').length, 7);
-    });
-    await step('apply restores the files, restarts nothing on m1, and records a baseline', async () => {
-      await expectSuccess(operator.run('apply'));
-      const { findings } = await waitForHealthyStatus(stage, operator, 0, { isOfEarlierRelease: true });
-      assert.ok(findings.every((one) => !one.problem.code.startsWith('drift.') || isOutdatedFinding(one)));
-      assert.deepEqual(await readStartTimes(lab, ['m1']), started);
-    });
-    await checkReapplyIsNoOp(stage, operator);
-    await step('verify', () => expectSuccess(operator.startInWorkspace('verify').ended));
-  },
 };

@@ -1,51 +1,42 @@
 import assert from 'node:assert/strict';
-import { kubeadmTags, findRelease } from '../../../../shared/catalog/releases.ts';
+import { defaultVersion, kubeadmTags, findRelease } from '../../../../shared/catalog/releases.ts';
+import { removals } from '../../../../shared/catalog/removals.ts';
+import { minorOf } from '../../../../shared/catalog/upgrade-path.ts';
 import { runEpisodes } from '../../../life/episodes.ts';
 import { Life } from '../../../life/life.ts';
 import { eachKindOnce, type Episode, generateStory, parseStory, rareKinds } from '../../../life/story.ts';
 import { hasKits } from '../../kit/kit.ts';
+import { previousVersion } from '../../kit/recipes.ts';
 import { labSpec } from '../../lab.ts';
 import { prepareLab, expectSuccess } from '../deploy.ts';
 import type { Scenario, Stage } from '../stage.ts';
 import { upgradeBundle } from '../upgrade/bundle.ts';
 import { labSite } from './site.ts';
 
-const [from, to] = ['1.36.8', '1.37.3'];
-const operations = 25;
+const [from, to] = [previousVersion, defaultVersion];
+const [operations, masters, etcd] = [25, 3, 'stacked'] as const;
+/** It produces every kind of disruption. */
+const seed = Number(process.env['BARQUE_SEED'] ?? 2);
 
-/** Together, these seeds produce every kind of disruption. */
-export const lifeVariants = [
-  { name: 'stacked', etcd: 'stacked', masters: 3, seed: 2 },
-  { name: 'external', etcd: 'external', masters: 3, seed: 1 },
-] as const;
-
-export const labStory = async (seed: number, masters: number): Promise<Episode[]> =>
+export const labStory = async (): Promise<Episode[]> =>
   eachKindOnce(await generateStory(seed, { operations, masters, upgrades: true, adds: rareKinds, disruptionEvery: 4 }), masters);
 
-function chosenStory(seed: number): Promise<Episode[]> | undefined {
+function chosenStory(): Promise<Episode[]> | undefined {
   const text = process.env['BARQUE_LAB_CASES'];
   return text === undefined ? undefined : parseStory(text, seed);
 }
 
-function lifeScenario({ name, etcd, masters, seed: defaultSeed }: (typeof lifeVariants)[number]): Scenario {
-  const seed = Number(process.env['BARQUE_SEED'] ?? defaultSeed);
-  return {
-    name: `life-${name}`,
-    shows: `a year in the life of a cluster in use: each kind of operation once, with kills, power cuts and faults; three masters, ${etcd} etcd, ${from} to ${to}`,
-    minutes: 150,
-    expectedSeconds: 4800,
-    isCached: hasKits(from, to),
-    run: async (stage) => runLife(stage, { etcd, masters, seed }, await (chosenStory(seed) ?? labStory(seed, masters))),
-  };
-}
+export const lifeStacked: Scenario = {
+  name: 'life-stacked',
+  shows:
+    'a year in the life of a cluster in use: each kind of operation once, with kills, power cuts and faults; three masters, stacked etcd, an upgrade by one minor version',
+  minutes: 150,
+  expectedSeconds: 3600,
+  isCached: hasKits(from, to),
+  run: async (stage) => runLife(stage, await (chosenStory() ?? labStory())),
+};
 
-export const [lifeStacked, lifeExternal] = [lifeScenario(lifeVariants[0]), lifeScenario(lifeVariants[1])];
-
-async function runLife(
-  stage: Stage,
-  { etcd, masters, seed }: { readonly etcd: 'external' | 'stacked'; readonly masters: number; readonly seed: number },
-  story: readonly Episode[],
-): Promise<void> {
+async function runLife(stage: Stage, story: readonly Episode[]): Promise<void> {
   const { step, say } = stage;
   const next = await step(`build an upgrade bundle from ${from} to ${to}`, () => upgradeBundle(stage, from, to));
   const cluster = await prepareLab(stage, { masters, workers: 3, etcd, version: from, choose: (nodes) => nodes.slice(0, -1) });
@@ -71,7 +62,8 @@ const checkDryRun = ({ check }: Stage, { site, operator }: Life): Promise<void> 
   check('a removed feature gate in KUBELET_EXTRA_ARGS is refused, and the crashing pod is named', async () => {
     const args = await operator.prepareUpgrade(['upgrade', '-b', site.bundles.next]);
     const dryRun = () => site.barque([...args, '--dry-run']).ended;
-    await site.writeFile('w2', '/etc/default/kubelet', 'KUBELET_EXTRA_ARGS=--feature-gates=BtreeWatchCache=true\n');
+    const gate = removals.find(({ minor }) => minor === minorOf(to))?.gates[0] ?? assert.fail(`${to} removes no feature gate`);
+    await site.writeFile('w2', '/etc/default/kubelet', `KUBELET_EXTRA_ARGS=--feature-gates=${gate}=true\n`);
     const { problems } = await dryRun().finally(() => site.writeFile('w2', '/etc/default/kubelet'));
     assert.deepEqual(
       problems.map(({ code, host }) => [code, host]),

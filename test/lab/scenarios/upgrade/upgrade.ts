@@ -182,25 +182,15 @@ export const upgrade: Scenario = {
 export const upgradeToDefault: Scenario = {
   name: 'upgrade-to-default',
   isCached: hasKits(previousVersion),
-  shows: 'from the minor version before the default one, external etcd, under a writing client and a client of a service',
+  shows:
+    'from the minor version before the default one, external etcd, under a writing client and a client of a service; then runc alone',
   minutes: 45,
-  expectedSeconds: 480,
+  expectedSeconds: 600,
   run: async (stage) => {
     stage.say(`        from ${previousVersion} to ${defaultVersion}`);
-    await upgradeUnderLoad(stage, await deployForUpgrade(stage, previousVersion, defaultVersion, { workers: 2 }));
-  },
-};
-
-export const upgradeFirstRelease: Scenario = {
-  name: 'upgrade-first-release',
-  isCached: hasKits(v134, v135),
-  shows: `${v134}, deployed by ${releases.first}, to ${v135}, external etcd; then runc alone`,
-  minutes: 30,
-  lacks: async () => (await findMissingCommit(releases.first)) ?? findMissingConda(),
-  run: async (stage) => {
-    const cluster = await deployForUpgrade(stage, v134, v135, { workers: 2 }, releases.first);
+    const cluster = await deployForUpgrade(stage, previousVersion, defaultVersion, { workers: 2 });
     await stage.step('both CoreDNS pods are on w1', async () => {
-      const kubectl = await kubectlOutside(stage, cluster.operator, v134);
+      const kubectl = await kubectlOutside(stage, cluster.operator, previousVersion);
       const others = cluster.nodes.map(({ name }) => name).filter((name) => name !== 'w1');
       await kubectl(['cordon', ...others]);
       await kubectl(['-n', 'kube-system', 'delete', 'pods', '-l', 'k8s-app=kube-dns']);
@@ -209,10 +199,12 @@ export const upgradeFirstRelease: Scenario = {
     });
     const { operator, nodes } = await upgradeUnderLoad(stage, cluster);
     await stage.check('a new runc reaches every node, and the service keeps its containers', async () => {
-      const kubectl = await kubectlOutside(stage, operator, v135);
+      const kubectl = await kubectlOutside(stage, operator, defaultVersion);
       const containers = () => kubectl(['get', 'pods', '-n', 'default', '-o', 'jsonpath={..containerID}']);
       const before = await containers();
-      await expectSuccess(operator.operate(['upgrade', '-b', await upgradeBundle(stage, v135, v135, 'runc')]).ended);
+      await expectSuccess(
+        operator.operate(['upgrade', '-b', await upgradeBundle(stage, defaultVersion, defaultVersion, 'runc')]).ended,
+      );
       for (const { name } of nodes) assert.equal(await onNode(stage.lab, name, `tail -c 7 ${layout.bin}/runc`), 'patched');
       assert.deepEqual([await containers(), before !== ''], [before, true]);
     });
@@ -318,14 +310,15 @@ async function rebootAll(
 
 export const upgradeEqualsNew: Scenario = {
   name: 'upgrade-equals-new',
-  isCached: hasKits(v135, v136, v137),
-  shows: `one master with stacked etcd and a worker, ${v135} to ${v137}: the same as a new cluster; cordon, drain, reboot and uncordon`,
+  isCached: hasKits(previousVersion),
+  shows:
+    'one master with stacked etcd and a worker, upgraded to the default version: the same as a new cluster; cordon, drain, reboot and uncordon',
   minutes: 45,
   run: async (stage) => {
     const options = { masters: 1, workers: 1, etcd: 'stacked' } as const;
-    const cluster = await deployForUpgrade(stage, v135, v137, options);
+    const cluster = await deployForUpgrade(stage, previousVersion, defaultVersion, options);
     const { operator, path } = cluster;
-    const kubectl = await kubectlOutside(stage, operator, v136);
+    const kubectl = await kubectlOutside(stage, operator, defaultVersion);
     // with one worker the budget would block its drain
     await kubectl(['delete', 'pdb/shop']);
     await stage.step('barque upgrade', () => expectSuccess(operator.operate(['upgrade', '-b', path]).ended));

@@ -1,20 +1,20 @@
 import assert from 'node:assert/strict';
-import { layout } from '../../../shared/model/layout.ts';
-import { hasKits } from '../kit/kit.ts';
-import { condaForgePath } from '../kit/recipes.ts';
-import { allButForwarding, down, off, on, onNode } from '../lab.ts';
-import { changedSteps, deploy, expectSuccess, prepareLab } from './deploy.ts';
-import type { Topology } from './etcd.ts';
-import { changesBetween, type Footprint } from './footprint.ts';
-import { checkHealthy, formatFinding, readHealth } from './health/status.ts';
-import { readStartTimes } from './in-use/cluster-state.ts';
-import { kubectlOutside } from './kubectl.ts';
-import { buildRelease, findMissingCommit, releasedKubernetes, releases } from './releases.ts';
-import type { Scenario, Stage } from './stage.ts';
-import { until } from './until.ts';
-import type { Cluster } from './verify-cluster.ts';
-import { whileWriting } from './while-writing.ts';
+import { layout } from '../../../../shared/model/layout.ts';
+import { findMissingConda, hasKits } from '../../kit/kit.ts';
+import { condaForgePath } from '../../kit/recipes.ts';
+import { allButForwarding, down, inLab, off, on, onNode } from '../../lab.ts';
+import { program } from '../barque.ts';
+import { deploy, expectSuccess, prepareLab } from '../deploy.ts';
+import { changesBetween, type Footprint } from '../footprint.ts';
+import { formatFinding, readHealth } from '../health/status.ts';
+import { kubectlOutside } from '../kubectl.ts';
+import { buildRelease, findMissingCommit, releases } from '../releases.ts';
+import type { Scenario, Stage } from '../stage.ts';
+import { until } from '../until.ts';
+import type { Cluster } from '../verify-cluster.ts';
+import { checkConverges, checkRepairs } from './checks.ts';
 
+const [commit, version] = [releases.first, condaForgePath[3]];
 const kubeletEdit = 'maxPods: 99';
 const dnsEdit = '# edited by hand';
 
@@ -26,7 +26,7 @@ const readFiles = String.raw`find /etc/barque /etc/etcd /etc/kubernetes/manifest
   xargs grep -H . | grep -viE 'initial.cluster(=|_)'`;
 const listTimers = `systemctl list-unit-files --no-legend 'barque-*' | awk '{ print $1, $2 }'`;
 
-async function readState(stage: Stage, { operator, nodes, version }: Cluster): Promise<Map<string, Footprint>> {
+async function readState(stage: Stage, { operator, nodes }: Cluster): Promise<Map<string, Footprint>> {
   const kubectl = await kubectlOutside(stage, operator, version);
   const lines = (text: string): string[] =>
     text.split('\n').filter((line) => line.trim() !== '' && !line.includes(kubeletEdit) && !line.includes(dnsEdit));
@@ -52,33 +52,34 @@ async function readState(stage: Stage, { operator, nodes, version }: Cluster): P
   return new Map([...(await Promise.all(nodes.map(({ name }) => readNode(name)))), ['cluster', objects]]);
 }
 
-async function checkEmptyMemberServesNothing(stage: Stage, { nodes, topology }: Cluster): Promise<void> {
+async function checkEmptyMemberServesNothing(stage: Stage, { nodes }: Cluster): Promise<void> {
   const { lab, signal } = stage;
   await Promise.all(nodes.filter(({ name }) => name !== 'm1').map(({ name }) => off(lab, name)));
   await onNode(lab, 'm1', 'mv /var/lib/etcd/member /var/lib/etcd-member-lost && sync');
   await off(lab, 'm1');
   await on(lab, 'm1', { signal });
   // the member must have tried to start, and given up
-  const hasRefused =
-    topology === 'stacked'
-      ? `grep -rqE 'cannot fetch cluster info|error validating peerURLs' /var/log/pods/kube-system_etcd-*`
-      : `[ "$(systemctl show -p AssertResult --value ${layout.etcdUnit}) $(systemctl is-active kubelet)" = 'no active' ]`;
+  const hasRefused = `grep -rqE 'cannot fetch cluster info|error validating peerURLs' /var/log/pods/kube-system_etcd-*`;
   await until('etcd refuses to start', 120, () => onNode(lab, 'm1', hasRefused).then(() => true), signal);
   const askApi = `${layout.kubectl} --kubeconfig ${layout.adminConf} --request-timeout=10s get namespaces`;
   await onNode(lab, 'm1', `! test -e /var/lib/etcd/member/wal && ! ${askApi}`);
 }
 
-/** 0.2.0 cannot deploy Kubernetes 1.35 or later on the lab's cgroup v1. */
-const kubernetesOf = (commit: string): string => (commit === releases.second ? condaForgePath[3] : releasedKubernetes);
-
-async function converge(stage: Stage, release: string, commit: string, etcd: Topology, risks: readonly string[]): Promise<void> {
-  const { lab, step, check, say } = stage;
-  const program = await buildRelease(stage, commit);
-  const options = { version: kubernetesOf(commit), workers: 1, etcd, without: allButForwarding };
+async function converge(stage: Stage): Promise<void> {
+  const { lab, step, check, signal } = stage;
+  const oldProgram = await buildRelease(stage, commit);
+  const options = { version, etcd: 'stacked', without: allButForwarding } as const;
   const cluster = await prepareLab(stage, options);
-  const { operator, nodes } = cluster;
-  await step(`deployed by ${release}`, () => expectSuccess(operator.run('apply', { program })));
-  const kubectl = await kubectlOutside(stage, operator, cluster.version);
+  const { operator } = cluster;
+  await step('deployed by 0.1.0', () => expectSuccess(operator.run('apply', { program: oldProgram })));
+  // these must not need the records that a later apply writes
+  await check('barque certs list', async () => {
+    const argv = [program, 'certs', 'list', '-w', operator.workspace, '--secrets', operator.secrets, '--yes'];
+    await inLab(lab, [process.execPath, ...argv], { signal });
+  });
+  await step('barque verify', () => expectSuccess(operator.startInWorkspace('verify').ended));
+  await checkRepairs(stage, cluster);
+  const kubectl = await kubectlOutside(stage, operator, version);
   const readCorefile = () => kubectl(['-n', 'kube-system', 'get', 'configmap', 'coredns', '-o', 'jsonpath={.data.Corefile}']);
   await step('CoreDNS and a kubelet are edited by hand', async () => {
     const patch = JSON.stringify({ data: { Corefile: `${dnsEdit}\n${await readCorefile()}` } });
@@ -91,26 +92,10 @@ async function converge(stage: Stage, release: string, commit: string, etcd: Top
     const { findings, exitStatus, notCompared } = await readHealth(stage, operator);
     for (const one of findings) stage.progress(`        ${formatFinding(one)}`);
     const found = findings.flatMap(({ problem }) => (problem.code === 'drift.outdated-risk' ? [problem.params['risk']] : []));
-    assert.deepEqual([found.toSorted(), exitStatus, notCompared], [risks, Number(risks.length > 0), ['images']]);
+    assert.deepEqual([found.toSorted(), exitStatus, notCompared], [['empty-etcd', 'vip-twice'], 1, ['images']]);
   });
-  await check('--yes alone restarts nothing', async () => {
-    const names = nodes.map(({ name }) => name);
-    const before = await readStartTimes(lab, names);
-    say(`        written without consent: ${changedSteps(await expectSuccess(operator.run('apply'))).join(', ')}`);
-    assert.deepEqual(await readStartTimes(lab, names), before);
-  });
-  const consenting = operator.with({ flags: ['--allow-restarts'] });
-  await whileWriting(stage, cluster, 'apply --allow-restarts', () => expectSuccess(consenting.run('apply')));
-  await check('a second apply changes nothing', async () =>
-    assert.deepEqual(changedSteps(await expectSuccess(consenting.run('apply'))), []),
-  );
-  await checkHealthy(stage, cluster, 'converged', 60);
-  await check('nothing is outdated, and the edits are there', async () => {
-    const { findings } = await readHealth(stage, operator);
-    assert.deepEqual(
-      findings.filter(({ problem }) => /^drift\.(outdated|defaults|edit-meets)/.test(problem.code)).map(formatFinding),
-      [],
-    );
+  await checkConverges(stage, cluster);
+  await check('the edits are there', async () => {
     assert.ok((await readCorefile()).includes(dnsEdit));
     await onNode(lab, 'w1', `grep -qx '${kubeletEdit}' ${layout.kubeletConfig}`);
   });
@@ -129,19 +114,13 @@ async function converge(stage: Stage, release: string, commit: string, etcd: Top
   });
 }
 
-const scenario = (release: string, commit: string, etcd: Topology, risks: readonly string[]): Scenario => ({
-  name: `converge/${release}`,
-  shows: `a cluster of ${release} with ${etcd} etcd and two edits is converged under a writing client, and then equals a new one`,
+export const oldestRelease: Scenario = {
+  name: 'released/oldest',
+  shows:
+    'a cluster of 0.1.0 with stacked etcd is repaired, edited, and converged under a writing client; then it equals a new one',
   minutes: 45,
-  expectedSeconds: 800,
-  lacks: () => findMissingCommit(commit),
-  isCached: hasKits(kubernetesOf(commit)),
-  run: (stage) => converge(stage, release, commit, etcd, risks),
-});
-
-export const convergeScenarios: readonly Scenario[] = [
-  scenario('0.2.0', releases.second, 'stacked', ['empty-etcd', 'vip-twice']),
-  scenario('0.3.0', releases.third, 'external', ['vip-twice']),
-  scenario('0.4.0', releases.fourth, 'stacked', ['empty-etcd', 'vip-twice']),
-  scenario('0.5.0', releases.fifth, 'external', []),
-];
+  expectedSeconds: 900,
+  lacks: async () => (await findMissingCommit(commit)) ?? findMissingConda(),
+  isCached: hasKits(version),
+  run: converge,
+};
