@@ -1,12 +1,17 @@
 import { setMaxListeners } from 'node:events';
 import { appendFileSync, mkdirSync, rmSync } from 'node:fs';
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { down, inLab, type Lab, list, onNode } from './lab.ts';
+import { down, inLab, type Lab, labSpec, list, onNode } from './lab.ts';
 import { runScenario, say } from './play.ts';
 import { program, takeRecentInvocations } from './scenarios/barque.ts';
+import { deploy, expectSuccess } from './scenarios/deploy.ts';
+import { waitForHealthyStatus } from './scenarios/health/status.ts';
+import { createOperator } from './scenarios/operator.ts';
 import type { Cluster } from './scenarios/verify-cluster.ts';
+import { openStage } from './scenarios/stage.ts';
 import type { LabDriver } from './sequence.ts';
-import { takeSnapshot } from './snapshot.ts';
 
 const logs = join(import.meta.dirname, '../../coverage/lab');
 
@@ -18,6 +23,12 @@ export function labDriver(
   lab: Lab,
   { keep, signal }: { readonly keep: boolean; readonly signal: AbortSignal },
 ): LabDriver<Cluster> {
+  const directories: string[] = [];
+  const directory = async (): Promise<string> => {
+    const path = await mkdtemp(join(tmpdir(), 'barque-lab-'));
+    directories.push(path);
+    return path;
+  };
   return {
     run: async (scenario) => {
       const file = logFile(scenario.name);
@@ -35,9 +46,26 @@ export function labDriver(
       };
       return runScenario(scenario, { keep, signal, onFailure, print });
     },
-    takeSnapshot,
-    // processes that are still ending may keep a directory busy
-    clear: () => down(lab).catch(() => down(lab)),
+    deploy: (stage, etcd) => deploy({ ...stage, directory }, { etcd }),
+    bind: (stage, cluster) => ({ ...cluster, operator: createOperator(stage, cluster.operator) }),
+    isHealthy: async ({ nodes, topology, operator: previousOperator }) => {
+      const timeout = AbortSignal.timeout(180_000);
+      const stage = openStage(AbortSignal.any([signal, timeout]), say);
+      const operator = createOperator(stage, previousOperator);
+      await stage
+        .check('the shared cluster is healthy, and has the standard spec', async () => {
+          await waitForHealthyStatus(stage, operator, 60);
+          await operator.writeSpec(labSpec(nodes, { etcd: topology }));
+          await expectSuccess(operator.run('apply'));
+        })
+        .catch(() => undefined);
+      return stage.failures().length === 0 && !timeout.aborted;
+    },
+    clear: async () => {
+      // processes that are still ending may keep a directory busy
+      await down(lab).catch(() => down(lab));
+      await Promise.all(directories.splice(0).map((path) => rm(path, { recursive: true, force: true })));
+    },
   };
 }
 

@@ -2,7 +2,6 @@
 export { labFromEnvironment, type Lab } from './settings.ts';
 export {
   up,
-  upAgain,
   down,
   off,
   on,

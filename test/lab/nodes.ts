@@ -22,7 +22,7 @@ import { installNeeds } from './needs.ts';
 import { setLabCpuWeight } from './processor-time.ts';
 import { nodeTree } from './rootfs.ts';
 import { files, type Lab } from './settings.ts';
-import { findLabNode, type LabState, readState, writeState } from './state.ts';
+import { findLabNode, readState, writeState } from './state.ts';
 import { linkNames, buildLabNodes, isVm, networks, withNetwork, type LabNode, type NodeImage, type Size } from './topology.ts';
 import * as vm from './vm.ts';
 import { withTimeLimit } from './within.ts';
@@ -118,15 +118,6 @@ export async function up(
     await down(lab, tell);
     throw error;
   }
-}
-
-/** Boots the containers of an earlier lab, whose directories are back in their place. */
-export async function upAgain(lab: Lab, state: LabState, signal: AbortSignal): Promise<void> {
-  await writeState(lab, state);
-  await withTimeLimit({ signal, what: "the lab's network", seconds: timeouts.network }, async () => createNetwork(lab));
-  await writeKnownHosts(lab, state.nodes);
-  await Promise.all(state.nodes.map(({ name }) => on(lab, name, { signal })));
-  await setLabCpuWeight(lab, state.nodes.length);
 }
 
 const writeKnownHosts = async (lab: Lab, nodes: readonly LabNode[]): Promise<void> =>

@@ -11,7 +11,7 @@ export const result = z.object({
   /** False after lost data or any other failed check. */
   passed: z.boolean(),
   seconds: z.number().int(),
-  /** It started from another scenario's snapshot, so `seconds` has no deployment in it. */
+  /** It got a deployed cluster, so `seconds` has no deployment in it. */
   reusedCluster: z.literal(true).optional(),
   /** The titles of the steps and checks that failed. The log with the causes stays on the machine that ran them. */
   failed: z.array(z.string()).optional(),

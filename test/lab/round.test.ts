@@ -14,16 +14,16 @@ import {
   withoutPassAt,
 } from './round.ts';
 import { areas, forRelease, rotating, scenarios, findScenarios } from './scenarios/all.ts';
-import type { ClusterScenario, EtcdTopology } from './scenarios/standard-cluster.ts';
+import type { Sharing, SharingScenario } from './scenarios/shared-cluster.ts';
 
 const run = () => Promise.resolve();
-const fake = (name: string, expectedSeconds = 100, etcd?: EtcdTopology): ClusterScenario => ({
+const fake = (name: string, expectedSeconds = 100, shares?: Omit<Sharing, 'run'>): SharingScenario => ({
   name,
   shows: '',
   minutes: 1,
   expectedSeconds,
   run,
-  ...(etcd && { standard: { etcd, run } }),
+  ...(shares && { shares: { ...shares, run } }),
 });
 const ran = (day: number, more: Partial<Result> = {}): Result => ({
   commit: 'aaaa',
@@ -33,10 +33,10 @@ const ran = (day: number, more: Partial<Result> = {}): Result => ({
   measured: [],
   ...more,
 });
-const names = (some: readonly ClusterScenario[]): string[] => some.map(({ name }) => name);
+const names = (some: readonly SharingScenario[]): string[] => some.map(({ name }) => name);
 
 describe('choosing the lab scenarios for a time-limited run', () => {
-  const variants: Areas<ClusterScenario> = { area: [[fake('a'), fake('b'), fake('c')]] };
+  const variants: Areas<SharingScenario> = { area: [[fake('a'), fake('b'), fake('c')]] };
 
   test.each<[string, Results, string]>([
     ['that ran longest ago', { a: ran(3), b: ran(1), c: ran(2) }, 'b'],
@@ -83,15 +83,14 @@ describe('choosing the lab scenarios for a time-limited run', () => {
     ).toEqual(['c', 'd']);
   });
 
-  test('groups scenarios that can start from one snapshot', () => {
+  test('groups scenarios that share a cluster, and runs those that change the cluster last', () => {
     const some = [
-      fake('smoke'),
-      fake('alone'),
-      fake('a', 100, 'external'),
-      fake('b', 100, 'stacked'),
-      fake('c', 100, 'external'),
+      ...[fake('smoke'), fake('alone')],
+      fake('breaks', 100, { etcd: 'external', leaves: 'changed' }),
+      fake('stacked', 100, { etcd: 'stacked', leaves: 'healthy' }),
+      fake('keeps', 100, { etcd: 'external', leaves: 'healthy' }),
     ];
-    expect(names(inPlayingOrder(some))).toEqual(['smoke', 'a', 'c', 'b', 'alone']);
+    expect(names(inPlayingOrder(some))).toEqual(['smoke', 'keeps', 'breaks', 'stacked', 'alone']);
     expect(totalSeconds(some, {})).toBe(500 - 80);
   });
 });

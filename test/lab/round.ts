@@ -1,9 +1,9 @@
 import type { Result, Results } from './result.ts';
-import type { ClusterScenario } from './scenarios/standard-cluster.ts';
+import type { SharingScenario } from './scenarios/shared-cluster.ts';
 
 // Which scenarios a run plays, and in which order. Nothing here touches a lab.
 
-type Planned = ClusterScenario<never>;
+type Planned = SharingScenario<never>;
 
 /** Variants of one behaviour, of which a round plays at most one. */
 export type Variants<S> = readonly S[];
@@ -13,7 +13,7 @@ export type Areas<S> = Readonly<Record<string, readonly Variants<S>[]>>;
 /** The estimated time that a round is filled to. The rest of `roundLimitSeconds` is for failures and slow runs. */
 const roundSeconds = 165 * 60;
 export const roundLimitSeconds = 3 * 60 * 60;
-/** What a scenario saves by starting from a snapshot. */
+/** What a scenario saves on a cluster that is already deployed. */
 const deploymentSeconds = 80;
 /** Within a time limit, a scenario is only started if it could take so much longer than it did. */
 const slowdown = 1.5;
@@ -36,11 +36,15 @@ export function estimateSeconds({ name, minutes, expectedSeconds }: Planned, res
   return expectedSeconds ?? (minutes * 60) / 3;
 }
 
-/** The order of playing. The first scenario stays first. Those on the standard cluster follow, by topology; then all others. */
+/**
+ * The order of playing. The first scenario stays first. Those that share a cluster follow, by topology, and those that change it last;
+ * then all others.
+ */
 export function inPlayingOrder<S extends Planned>(scenarios: readonly S[]): S[] {
   const rank = (scenario: S): number => {
-    if (scenario.standard === undefined) return scenario === scenarios[0] ? 0 : 3;
-    return scenario.standard.etcd === 'external' ? 1 : 2;
+    const { shares } = scenario;
+    if (shares === undefined) return scenario === scenarios[0] ? 0 : 5;
+    return (shares.etcd === 'external' ? 1 : 3) + (shares.leaves === 'healthy' ? 0 : 1);
   };
   return scenarios.toSorted((a, b) => rank(a) - rank(b));
 }
@@ -48,7 +52,8 @@ export function inPlayingOrder<S extends Planned>(scenarios: readonly S[]): S[] 
 /** How long these scenarios take together, if all pass. */
 export function totalSeconds(scenarios: readonly Planned[], results: Results): number {
   const seconds = inPlayingOrder(scenarios).map((scenario, at, all) => {
-    const reuses = scenario.standard !== undefined && scenario.standard.etcd === all[at - 1]?.standard?.etcd;
+    const before = all[at - 1]?.shares;
+    const reuses = before?.leaves === 'healthy' && before.etcd === scenario.shares?.etcd;
     return estimateSeconds(scenario, results) - (reuses ? deploymentSeconds : 0);
   });
   return sum(seconds);

@@ -26,10 +26,9 @@ import {
   withoutPassAt,
 } from './round.ts';
 import { areas, forRelease, rotating, scenarios, findScenarios } from './scenarios/all.ts';
-import type { ClusterScenario } from './scenarios/standard-cluster.ts';
+import type { SharingScenario } from './scenarios/shared-cluster.ts';
 import type { Scenario } from './scenarios/stage.ts';
 import { runSequence } from './sequence.ts';
-import { removeSnapshot } from './snapshot.ts';
 
 const usage = `npm run test:lab -- [OPTION...] [SCENARIO...]     a round, unless scenarios are named; it is recorded, and can be resumed
 
@@ -62,7 +61,7 @@ const options = {
 const lab = labFromEnvironment();
 
 /** The round of this commit: the one that was begun, or a new one of the scenarios that this machine can run. */
-async function roundAt(commit: string): Promise<ClusterScenario[]> {
+async function roundAt(commit: string): Promise<SharingScenario[]> {
   const begun = readRound();
   if (begun?.commit === commit) return begun.scenarios.flatMap((name) => scenarios.filter((one) => one.name === name));
   const unable = new Set<Scenario>();
@@ -79,7 +78,7 @@ async function roundAt(commit: string): Promise<ClusterScenario[]> {
 }
 
 /** The candidates of a run with a time limit, without those that would first have to build programs. */
-async function changedAndCached(base: string | undefined): Promise<{ wanted: ClusterScenario[]; cold: number }> {
+async function changedAndCached(base: string | undefined): Promise<{ wanted: SharingScenario[]; cold: number }> {
   const results = readResults();
   const hasChanged = (name: string) =>
     (base === undefined ? findOutdatedReason(name, results[name]) : changedSince(name, base)) !== undefined;
@@ -92,7 +91,7 @@ async function changedAndCached(base: string | undefined): Promise<{ wanted: Clu
   const unproven = rotating.filter(({ name }) => !hasPassedUnattended(results[name])).map(({ name }) => name);
   if (unproven.length > 0) say(`not tried, because no pass is recorded: ${unproven.join(' ')}`);
   const isWarm = (await hasFileSystems(lab)) && (await hasKits(defaultVersion)(lab));
-  const wanted: ClusterScenario[] = [];
+  const wanted: SharingScenario[] = [];
   for (const scenario of candidates) if (isWarm && ((await scenario.isCached?.(lab)) ?? true)) wanted.push(scenario);
   const cold = candidates.filter((one) => !wanted.includes(one)).map(({ name }) => name);
   if (cold.length > 0) say(`did not fit, because programs would have to be built first: ${cold.join(' ')}`);
@@ -188,7 +187,7 @@ async function main(args: readonly string[]): Promise<number> {
   let isUnable = missing.length > 0;
 
   if (!isUnable && remaining.some(fits)) {
-    const release = await claimLab(lab, () => down(lab).then(() => removeSnapshot(lab)));
+    const release = await claimLab(lab, () => down(lab));
     if ((await list(lab).catch(() => [])).length > 0) {
       await release();
       throw new TypeError(`a lab is up in ${lab.root}: npm run lab -- down`);

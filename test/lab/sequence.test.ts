@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest';
 import { type ScenarioOutcome, runScenario } from './play.ts';
-import type { ClusterScenario, EtcdTopology } from './scenarios/standard-cluster.ts';
+import type { Sharing, SharingScenario } from './scenarios/shared-cluster.ts';
 import type { Stage } from './scenarios/stage.ts';
 import { type LabDriver, runSequence, type SequenceOptions } from './sequence.ts';
 
@@ -8,7 +8,7 @@ const print = () => undefined;
 const { signal } = new AbortController();
 const fail = () => Promise.reject(new Error('failed'));
 
-type Fake = readonly [name: string, etcd?: EtcdTopology];
+type Fake = readonly [name: string, etcd?: Sharing['etcd'], leaves?: Sharing['leaves']];
 
 /** Runs fake scenarios on a fake lab whose clusters are numbers, and returns the events. A scenario named `fails` fails. */
 async function recordEvents(
@@ -18,22 +18,20 @@ async function recordEvents(
 ) {
   const events: string[] = [];
   let clusters = 0;
-  const scenarios = fakes.map(([name, etcd]): ClusterScenario<number> => {
+  const scenarios = fakes.map(([name, etcd, leaves = 'healthy']): SharingScenario<number> => {
     const run = (_: Stage, cluster?: number) => {
       events.push(cluster === undefined ? name : `${name} on ${cluster}`);
       return name === 'fails' ? fail() : Promise.resolve();
     };
-    return { name, shows: '', minutes: 1, run, ...(etcd && { standard: { etcd, run } }) };
+    return { name, shows: '', minutes: 1, run, ...(etcd && { shares: { etcd, leaves, run } }) };
   });
   await runSequence(
     scenarios,
     {
       run: (scenario) => runScenario(scenario, { keep: false, signal, print }),
-      takeSnapshot: () => {
-        const cluster = ++clusters;
-        const remove = () => Promise.resolve(void events.push(`remove ${cluster}`));
-        return Promise.resolve({ start: () => Promise.resolve(cluster), remove });
-      },
+      deploy: () => Promise.resolve(++clusters),
+      isHealthy: () => Promise.resolve(true),
+      bind: (_, cluster) => cluster,
       clear: () => Promise.resolve(void events.push('clear')),
       ...driver,
     },
@@ -42,39 +40,56 @@ async function recordEvents(
   return events.join(', ');
 }
 
-const external = (...names: string[]): Fake[] => names.map((name) => [name, 'external']);
-
-test('neighbours on the standard cluster start from one snapshot, also after a failure', async () => {
+test('a lab cluster is reused until a scenario changes it', async () => {
   const reused: boolean[] = [];
-  expect(await recordEvents(external('a', 'fails', 'c'), {}, { onPlayed: (_, __, one) => void reused.push(one) })).toBe(
-    'a on 1, clear, fails on 1, clear, c on 1, clear, remove 1',
+  const fakes: Fake[] = [
+    ['a', 'external'],
+    ['b', 'external', 'changed'],
+    ['c', 'external'],
+  ];
+  expect(await recordEvents(fakes, {}, { onPlayed: (_, __, one) => void reused.push(one) })).toBe(
+    'a on 1, b on 1, clear, c on 2, clear',
   );
-  expect(reused).toEqual([false, true, true]);
+  expect(reused).toEqual([false, true, false]);
 });
 
-test('a snapshot is removed before another is taken', async () => {
-  expect(await recordEvents([...external('a', 'b'), ['c', 'stacked'], ['d', 'stacked']])).toBe(
-    'a on 1, clear, b on 1, clear, remove 1, c on 2, clear, d on 2, clear, remove 2',
-  );
+test('the lab is cleared for another etcd topology, and for a scenario with its own nodes', async () => {
+  expect(await recordEvents([['a', 'external'], ['b', 'stacked'], ['own']])).toBe('a on 1, clear, b on 2, clear, own, clear');
 });
 
-test('no snapshot is taken for a single scenario', async () => {
-  expect(await recordEvents([['a', 'external'], ['b', 'stacked'], ['own']])).toBe('a, clear, b, clear, own, clear');
+test('after a failure the next scenario gets a new cluster', async () => {
+  expect(
+    await recordEvents([
+      ['fails', 'external'],
+      ['b', 'external'],
+    ]),
+  ).toBe('fails on 1, clear, b on 2, clear');
 });
 
-test('after a failed deployment the next scenario deploys again', async () => {
-  expect(await recordEvents(external('a', 'b'), { takeSnapshot: fail })).toBe('clear, b, clear');
+test('an unhealthy cluster is replaced', async () => {
+  const isHealthy = () => Promise.resolve(false);
+  expect(
+    await recordEvents(
+      [
+        ['a', 'external'],
+        ['b', 'external'],
+      ],
+      { isHealthy },
+    ),
+  ).toBe('a on 1, clear, b on 2, clear');
 });
 
-test('a skipped scenario keeps the snapshot for its own topology only', async () => {
-  const skips: SequenceOptions['skips'] = ({ name }) => Promise.resolve(name === 'skipped');
-  expect(await recordEvents([...external('a', 'skipped', 'b'), ['skipped', 'stacked'], ['c', 'stacked']], {}, { skips })).toBe(
-    'a on 1, clear, b on 1, clear, remove 1, c, clear',
-  );
+test('a failed deployment is removed, and the sequence continues', async () => {
+  expect(await recordEvents([['a', 'external'], ['own']], { deploy: fail })).toBe('clear, own, clear');
+});
+
+test('a cluster is still reused after a skipped scenario', async () => {
+  const skips: SequenceOptions['skips'] = ({ name }) => Promise.resolve(name === 'own');
+  expect(await recordEvents([['a', 'external'], ['own'], ['b', 'external']], {}, { skips })).toBe('a on 1, b on 1, clear');
 });
 
 test('with --keep the sequence stops at the first failure and leaves the nodes running', async () => {
-  expect(await recordEvents(external('fails', 'b'), {}, { keep: true })).toBe('fails on 1, remove 1');
+  expect(await recordEvents([['fails', 'external'], ['b']], {}, { keep: true })).toBe('fails on 1');
 });
 
 const runFake = (

@@ -1,20 +1,17 @@
 import type { ScenarioOutcome } from './play.ts';
-import type { ClusterScenario, EtcdTopology } from './scenarios/standard-cluster.ts';
+import type { EtcdTopology, SharingScenario } from './scenarios/shared-cluster.ts';
 import type { Scenario, Stage } from './scenarios/stage.ts';
-
-/** A deployed cluster whose nodes are off. */
-export interface Snapshot<C> {
-  /** Boots a copy of it, with a copy of its workspace. */
-  readonly start: (stage: Stage) => Promise<C>;
-  readonly remove: () => Promise<void>;
-}
 
 /** The lab operations that a sequence of scenarios needs. */
 export interface LabDriver<C> {
   /** Runs a scenario, and leaves its nodes as they are. */
   readonly run: (scenario: Scenario) => Promise<ScenarioOutcome>;
-  /** Deploys the standard cluster, and leaves no node running. */
-  readonly takeSnapshot: (stage: Stage, etcd: EtcdTopology) => Promise<Snapshot<C>>;
+  /** Deploys the standard cluster, with a workspace that lasts until `clear`. */
+  readonly deploy: (stage: Stage, etcd: EtcdTopology) => Promise<C>;
+  /** Whether the next scenario can reuse a cluster. */
+  readonly isHealthy: (cluster: C) => Promise<boolean>;
+  /** Binds a cluster to a stage, so that its commands are aborted with that stage. */
+  readonly bind: (stage: Stage, cluster: C) => C;
   /** Removes all nodes. */
   readonly clear: () => Promise<void>;
 }
@@ -28,32 +25,34 @@ export interface SequenceOptions {
   readonly onPlayed: (scenario: Scenario, outcome: ScenarioOutcome, reusedCluster: boolean) => void;
 }
 
-/** Runs scenarios in order. Neighbours with the same standard cluster start from one snapshot, which takes gigabytes and ends with them. */
+/** Runs scenarios in order. If one passes and leaves the standard cluster healthy, the next one reuses that cluster. */
 export async function runSequence<C>(
-  scenarios: readonly ClusterScenario<C>[],
+  scenarios: readonly SharingScenario<C>[],
   lab: LabDriver<C>,
   { keep, signal, skips, onPlayed }: SequenceOptions,
 ): Promise<void> {
-  const held: { snapshot?: Snapshot<C> } = {};
-  const removeSnapshot = async (): Promise<void> => {
-    await held.snapshot?.remove();
-    delete held.snapshot;
+  const shared: { held?: { readonly etcd: EtcdTopology; readonly cluster: C } } = {};
+  const clear = async (): Promise<void> => {
+    delete shared.held;
+    await lab.clear();
   };
-  for (const [at, scenario] of scenarios.entries()) {
+  for (const scenario of scenarios) {
     if (signal.aborted) break;
-    const { standard } = scenario;
-    if (standard?.etcd !== scenarios[at - 1]?.standard?.etcd) await removeSnapshot();
     if (await skips(scenario)) continue;
-    const reuses = held.snapshot !== undefined;
+    const { shares } = scenario;
+    const { held } = shared;
+    const reuses = held !== undefined && held.etcd === shares?.etcd && (await lab.isHealthy(held.cluster));
+    if (held !== undefined && !reuses) await clear();
     const run = async (stage: Stage): Promise<void> => {
-      if (standard === undefined || !(reuses || standard.etcd === scenarios[at + 1]?.standard?.etcd)) return scenario.run(stage);
-      held.snapshot ??= await lab.takeSnapshot(stage, standard.etcd);
-      return standard.run(stage, await held.snapshot.start(stage));
+      if (shares === undefined) return scenario.run(stage);
+      const cluster = reuses ? held.cluster : await lab.deploy(stage, shares.etcd);
+      shared.held = { etcd: shares.etcd, cluster };
+      return shares.run(stage, lab.bind(stage, cluster));
     };
     const outcome = await lab.run({ ...scenario, run });
     onPlayed(scenario, outcome, reuses);
-    if (keep && !outcome.passed) break;
-    await lab.clear();
+    if (keep && !outcome.passed) return;
+    if (!outcome.passed || shares?.leaves !== 'healthy') await clear();
   }
-  await removeSnapshot();
+  if (shared.held !== undefined) await clear();
 }

@@ -26,7 +26,6 @@ export function labFromEnvironment(env: NodeJS.ProcessEnv = process.env): Lab {
 export const files = {
   nodes: (lab: Lab): string => join(lab.root, 'nodes'),
   node: (lab: Lab, name: string): string => join(lab.root, 'nodes', name),
-  snapshot: (lab: Lab): string => join(lab.root, 'snapshot'),
   state: (lab: Lab): string => join(lab.root, 'lab.json'),
   key: (lab: Lab): string => join(lab.root, 'id'),
   knownHosts: (lab: Lab): string => join(lab.root, 'known_hosts'),

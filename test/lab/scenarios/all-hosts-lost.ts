@@ -9,19 +9,19 @@ import { getObjects, isReady, type Kubectl, kubectlOutside } from './kubectl.ts'
 import { newestBackup, type Operator, withPassphrase } from './operator.ts';
 import { restoreAfterRotation } from './restore-after-rotation.ts';
 import { type Cluster, verifyClusterExternally } from './verify-cluster.ts';
-import { onStandardCluster, type ClusterScenario } from './standard-cluster.ts';
+import { onStandardCluster, type SharingScenario } from './shared-cluster.ts';
 import type { Stage } from './stage.ts';
 import { until } from './until.ts';
 
 /** All machines are lost; only the workspace with a backup remains. */
-export const allHostsLost: readonly ClusterScenario[] = [
+export const allHostsLost: readonly SharingScenario[] = [
   {
     name: 'all-hosts-lost/external',
     shows:
       'every machine is replaced by a new one: the cluster is deployed again, and a backup brings back its workloads and its encrypted Secrets',
     minutes: 20,
     expectedSeconds: 320,
-    ...onStandardCluster('external', restoreOnNewHosts),
+    ...onStandardCluster('external', 'changed', restoreOnNewHosts),
   },
   restoreAfterRotation,
 ];

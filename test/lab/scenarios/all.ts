@@ -67,7 +67,7 @@ import { restore } from './restore.ts';
 import { scheduledBackup } from './scheduled-backup.ts';
 import { survivor } from './survivor.ts';
 import { secrets } from './secrets.ts';
-import type { ClusterScenario } from './standard-cluster.ts';
+import type { SharingScenario } from './shared-cluster.ts';
 import { moves } from './move.ts';
 import { moveEndpoint } from './move-rolling.ts';
 import { patch, patchVm } from './patch.ts';
@@ -90,10 +90,10 @@ import { diagnostics } from './wizard/diagnostics.ts';
 import { wizard } from './wizard/wizard.ts';
 import { etcdHostScenarios } from './etcd-hosts.ts';
 
-const each = (...distinct: ClusterScenario[]): Variants<ClusterScenario>[] => distinct.map((one) => [one]);
+const each = (...distinct: SharingScenario[]): Variants<SharingScenario>[] => distinct.map((one) => [one]);
 
 /** The scenarios that a round chooses from, by area of behaviour. An inner list has variants of one behaviour. */
-export const areas: Areas<ClusterScenario> = {
+export const areas: Areas<SharingScenario> = {
   deployment: each(smoke),
   'versions and combinations': [[stacked, oldestVersion], matrix, ...each(ownNetwork, manifests)],
   'pod network': [
@@ -133,10 +133,10 @@ export const areas: Areas<ClusterScenario> = {
 };
 
 /** Every scenario that comes up in rounds, `smoke` first. */
-export const rotating: readonly ClusterScenario[] = Object.values(areas).flat(2);
+export const rotating: readonly SharingScenario[] = Object.values(areas).flat(2);
 
 /** Virtual machines, earlier releases, the longest scenarios and the frozen classic procedure. */
-const outsideRounds: readonly ClusterScenario[] = [
+const outsideRounds: readonly SharingScenario[] = [
   readme,
   readmeCluster,
   mixedSystems,
@@ -160,13 +160,13 @@ const outsideRounds: readonly ClusterScenario[] = [
   classic,
 ];
 
-export const scenarios: readonly ClusterScenario[] = [...rotating, ...outsideRounds];
+export const scenarios: readonly SharingScenario[] = [...rotating, ...outsideRounds];
 
 /**
  * Finds scenarios by name. Without an exact match, a name is a prefix: `power` selects `power/*`, and `matrix` all `matrix-*`.
  * @throws TypeError for a name that matches none
  */
-export function findScenarios(names: readonly string[]): ClusterScenario[] {
+export function findScenarios(names: readonly string[]): SharingScenario[] {
   const wanted = names.flatMap((name) => {
     const found = [name, `${name}/`, `${name}-`]
       .map((prefix, at) => scenarios.filter((one) => (at === 0 ? one.name === name : one.name.startsWith(prefix))))
@@ -178,7 +178,7 @@ export function findScenarios(names: readonly string[]): ClusterScenario[] {
 }
 
 /** What fits into a night: every area, what is new since the last release, the README, earlier releases, a year's life and conformance. */
-export const forRelease: readonly ClusterScenario[] = findScenarios([
+export const forRelease: readonly SharingScenario[] = findScenarios([
   'smoke',
   'stacked',
   'dual-stack-preflight',

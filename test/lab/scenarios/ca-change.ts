@@ -10,26 +10,26 @@ import { expireAuthorities } from './in-use/expire.ts';
 import { kubectlOutside } from './kubectl.ts';
 import { newestBackup } from './operator.ts';
 import { listCertificates } from './renew.ts';
-import { onStandardCluster, type ClusterScenario } from './standard-cluster.ts';
+import { onStandardCluster, type SharingScenario } from './shared-cluster.ts';
 import type { Stage } from './stage.ts';
 import { until } from './until.ts';
 import { type Cluster, verifyClusterExternally } from './verify-cluster.ts';
 import { whileWriting } from './while-writing.ts';
 
-export const extendCa: ClusterScenario = {
+export const extendCa: SharingScenario = {
   name: 'extend-ca',
   shows: 'the CAs expire and the hosts lose power; the CAs are extended, and the cluster works again with its data',
   minutes: 20,
   expectedSeconds: 300,
-  ...onStandardCluster('external', testExtension),
+  ...onStandardCluster('external', 'healthy', testExtension),
 };
 
-export const rotateCa: ClusterScenario = {
+export const rotateCa: SharingScenario = {
   name: 'rotate-ca',
   shows: 'the CAs are rotated while a client writes, and each phase is killed and resumed; the old credentials are refused',
   minutes: 40,
   expectedSeconds: 800,
-  ...onStandardCluster('external', testRotation),
+  ...onStandardCluster('external', 'changed', testRotation),
 };
 
 async function testExtension(stage: Stage, cluster: Cluster): Promise<void> {

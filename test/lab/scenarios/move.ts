@@ -15,7 +15,7 @@ import { kubectlOutside } from './kubectl.ts';
 import { checkNothingToApply, deploySiteWorkloads, runKilledInEachStep } from './move-checks.ts';
 import { moveRolling } from './move-rolling.ts';
 import { newestBackup } from './operator.ts';
-import { onStandardCluster, type ClusterScenario } from './standard-cluster.ts';
+import { onStandardCluster, type SharingScenario } from './shared-cluster.ts';
 import type { Stage } from './stage.ts';
 import { until } from './until.ts';
 import { type Cluster, verifyClusterExternally, verifyVip } from './verify-cluster.ts';
@@ -29,8 +29,8 @@ const scenario = (
   name: string,
   shows: string,
   expectedSeconds: number,
-  how: Pick<ClusterScenario, 'run' | 'standard'>,
-): ClusterScenario => ({
+  how: Pick<SharingScenario, 'run' | 'shares'>,
+): SharingScenario => ({
   name,
   shows: `new addresses ${shows}`,
   minutes: 30,
@@ -39,7 +39,7 @@ const scenario = (
 });
 
 /** After each move it is the same cluster, no write is lost, and no old address is left. */
-export const moves: readonly ClusterScenario[] = [
+export const moves: readonly SharingScenario[] = [
   scenario('move/in-use', 'after a shutdown, with workloads, manual edits and a webhook that fails closed', 420, {
     run: async (stage) => moveInUse(stage, await deploy(stage, { workers: 2 })),
   }),
@@ -50,7 +50,7 @@ export const moves: readonly ClusterScenario[] = [
     'move/master-lost',
     'while one of three masters does not boot; it rejoins later with its old data',
     360,
-    onStandardCluster('external', moveWithoutMaster),
+    onStandardCluster('external', 'changed', moveWithoutMaster),
   ),
   scenario('move/after-restore', 'after one master was restored alone; the other two boot with the old data', 360, {
     run: async (stage) => moveAfterRestore(stage, await deploy(stage, { masters: 3, workers: 0 })),
@@ -59,13 +59,13 @@ export const moves: readonly ClusterScenario[] = [
     'move-stacked/power-cut',
     'with stacked etcd, after a power cut under writes, with two masters swapped',
     280,
-    onStandardCluster('stacked', moveSwapped),
+    onStandardCluster('stacked', 'changed', moveSwapped),
   ),
   scenario(
     'move-stacked/killed',
     'with stacked etcd, whose manifests are JSON; Barque is killed in each step',
     420,
-    onStandardCluster('stacked', moveKilled),
+    onStandardCluster('stacked', 'changed', moveKilled),
   ),
 ];
 

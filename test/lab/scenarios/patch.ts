@@ -7,7 +7,6 @@ import { deploy, expectSuccess } from './deploy.ts';
 import { checkHealthy, waitForHealthyStatus } from './health/status.ts';
 import { modifyBundleCopy } from './changed-bundle.ts';
 import type { Scenario, Stage } from './stage.ts';
-import { type ClusterScenario, onStandardCluster } from './standard-cluster.ts';
 import type { Cluster } from './verify-cluster.ts';
 import { whileWriting } from './while-writing.ts';
 
@@ -47,14 +46,15 @@ const bootIds = ({ lab }: Stage, { nodes }: Cluster): Promise<string[]> =>
 export const summarize = ({ notes }: BarqueResult): string =>
   notes.flatMap((note) => /^.* packages?, .*/.exec(note) ?? []).join('; ');
 
-export const patch: ClusterScenario = {
+export const patch: Scenario = {
   name: 'patch',
   shows:
     'OS packages are updated from Debian’s archive while a client writes; only one host reboots; a host whose sshd would not start stops the run',
   minutes: 45,
   expectedSeconds: 200,
-  ...onStandardCluster('external', async (stage, cluster) => {
+  run: async (stage) => {
     const { lab, step, check, say } = stage;
+    const cluster = await deploy(stage, { masters: 3, workers: 1 });
     const { operator, nodes } = cluster;
     for (const { name } of nodes) await onNode(lab, name, `${age('sudo', 'sed')} && echo '# ours' >>/etc/sudoers`);
     await onNode(lab, 'm2', age('dbus'));
@@ -113,7 +113,7 @@ export const patch: ClusterScenario = {
       assert.ok(ended.warnings.some(({ problem }) => problem.code === 'patch.held' && problem.host === 'w1'));
     });
     await checkHealthy(stage, cluster, 'the cluster is healthy', 120);
-  }),
+  },
 };
 
 export const patchVm: Scenario = {

@@ -8,7 +8,7 @@ import { verifyClusterExternally } from './verify-cluster.ts';
 
 import { type ClusterInUse, lostWrites, startClusterUse } from './in-use/cluster-in-use.ts';
 import { trackedProcesses, type ClusterState, stateChanges, readClusterState } from './in-use/cluster-state.ts';
-import { onStandardCluster, type ClusterScenario } from './standard-cluster.ts';
+import { onStandardCluster, type SharingScenario } from './shared-cluster.ts';
 import { until } from './until.ts';
 
 /** The orders in which the machines of a site get power again, with the delay before each in seconds. */
@@ -48,7 +48,7 @@ export const allBootOrders: readonly BootOrder[] = [
 const timeoutSeconds = 300;
 
 const withBootOrders = (bootOrders: readonly BootOrder[]) =>
-  onStandardCluster('external', async (stage, cluster) => {
+  onStandardCluster('external', 'changed', async (stage, cluster) => {
     const inUse = await startClusterUse(stage, cluster);
     try {
       for (const order of bootOrders) await stage.check(order.title, () => checkPowerCycle(inUse, order));
@@ -58,7 +58,7 @@ const withBootOrders = (bootOrders: readonly BootOrder[]) =>
     await verifyClusterExternally(stage, cluster);
   });
 
-const part = (name: string, bootOrders: readonly BootOrder[]): ClusterScenario => ({
+const part = (name: string, bootOrders: readonly BootOrder[]): SharingScenario => ({
   name: `power/${name}`,
   shows: `after a power cut the nodes become Ready without help, and no write is lost: ${bootOrders.map(({ title }) => title).join('; ')}`,
   minutes: 30,
@@ -67,7 +67,7 @@ const part = (name: string, bootOrders: readonly BootOrder[]): ClusterScenario =
 });
 
 /** A site recovers by itself after a power cut, whatever the order in which its machines start. */
-export const power: readonly ClusterScenario[] = [part('1-3', allBootOrders.slice(0, 3)), part('4-5', allBootOrders.slice(3))];
+export const power: readonly SharingScenario[] = [part('1-3', allBootOrders.slice(0, 3)), part('4-5', allBootOrders.slice(3))];
 
 /**
  * Cuts the power of all running nodes, boots them in this order, and waits until the cluster has recovered by itself.

@@ -7,7 +7,7 @@ import { checkReapplyIsNoOp, expectSuccess } from './deploy.ts';
 import { deletedImage } from './health/faults.ts';
 import { kubectlOutside } from './kubectl.ts';
 import { type Cluster, verifyClusterExternally } from './verify-cluster.ts';
-import { onStandardCluster, type ClusterScenario } from './standard-cluster.ts';
+import { onStandardCluster, type SharingScenario } from './shared-cluster.ts';
 import type { Stage } from './stage.ts';
 import { until } from './until.ts';
 import { describeDowntime, startWriter } from './writer.ts';
@@ -17,12 +17,12 @@ const namespace = 'renew';
 const budgetMs = 3000;
 
 /** Renews every leaf certificate, with an interruption, while a client writes all the time. */
-export const renew: ClusterScenario = {
+export const renew: SharingScenario = {
   name: 'renew',
   shows:
     'all leaf certificates are renewed while a client writes; Barque is killed midway and the renewal is resumed; no write is lost',
   minutes: 20,
-  ...onStandardCluster('external', testRenewal),
+  ...onStandardCluster('external', 'healthy', testRenewal),
 };
 
 async function testRenewal(stage: Stage, cluster: Cluster): Promise<void> {

@@ -6,7 +6,7 @@ import { etcdctl } from './etcd.ts';
 import { getObjects, type Kubectl, kubectlOutside } from './kubectl.ts';
 import { newestBackup } from './operator.ts';
 import { type Cluster, verifyClusterExternally } from './verify-cluster.ts';
-import { onStandardCluster, type ClusterScenario } from './standard-cluster.ts';
+import { onStandardCluster, type SharingScenario } from './shared-cluster.ts';
 import type { Stage } from './stage.ts';
 import { until } from './until.ts';
 import { whileWriting } from './while-writing.ts';
@@ -14,12 +14,12 @@ import { whileWriting } from './while-writing.ts';
 const namespace = 'restore';
 
 /** A backup while a client writes; then all data of etcd is destroyed and restored. */
-export const restore: ClusterScenario = {
+export const restore: SharingScenario = {
   name: 'restore',
   shows:
     "a backup while a client writes; etcd's data is destroyed on all members; the restore is killed midway and resumed; it is refused while members keep data elsewhere",
   minutes: 25,
-  ...onStandardCluster('external', testRestore),
+  ...onStandardCluster('external', 'healthy', testRestore),
 };
 
 async function testRestore(stage: Stage, cluster: Cluster): Promise<void> {

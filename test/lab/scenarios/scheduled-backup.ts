@@ -7,18 +7,18 @@ import { newestBackup } from './operator.ts';
 import { verifyClusterExternally } from './verify-cluster.ts';
 
 import { reinstall } from './in-use/damage.ts';
-import { onStandardCluster, type ClusterScenario } from './standard-cluster.ts';
+import { onStandardCluster, type SharingScenario } from './shared-cluster.ts';
 import { until } from './until.ts';
 
 const backups = '/var/lib/barque/backups';
 
 /** Changes the backup schedule of an existing cluster, and restores the newest one after two masters are lost. */
-export const scheduledBackup: ClusterScenario = {
+export const scheduledBackup: SharingScenario = {
   name: 'scheduled-backup',
   shows:
     'an existing cluster makes a backup every minute, on one master at a time; two disks are emptied: the newest is restored, and both masters are replaced',
   minutes: 30,
-  ...onStandardCluster('external', async (stage, cluster) => {
+  ...onStandardCluster('external', 'changed', async (stage, cluster) => {
     const { lab, step, check, say, signal } = stage;
 
     const { operator, nodes } = cluster;

@@ -7,7 +7,7 @@ import { expectSuccess } from './deploy.ts';
 import { etcdctl } from './etcd.ts';
 import { reinstall, waitForLogins } from './in-use/damage.ts';
 import { getObjects, isReady, kubectlOutside } from './kubectl.ts';
-import { type EtcdTopology, onStandardCluster, type ClusterScenario } from './standard-cluster.ts';
+import { type EtcdTopology, onStandardCluster, type SharingScenario } from './shared-cluster.ts';
 import type { Stage } from './stage.ts';
 import { until } from './until.ts';
 import { type Cluster, verifyClusterExternally } from './verify-cluster.ts';
@@ -17,15 +17,15 @@ const namespace = 'survivor';
 /** The master that the cluster was bootstrapped on is among the lost. */
 const [remaining, lost] = ['m2', ['m1', 'm3']];
 
-const scenario = (etcd: EtcdTopology, more: string): ClusterScenario => ({
+const scenario = (etcd: EtcdTopology, more: string): SharingScenario => ({
   name: `survivor/${etcd}`,
   shows: `two of three masters are lost under a writing client${more}; the printed commands end with three healthy masters and every write that the survivor had`,
   minutes: 30,
   expectedSeconds: 480,
-  ...onStandardCluster(etcd, loseTwoMasters),
+  ...onStandardCluster(etcd, 'changed', loseTwoMasters),
 });
 
-export const survivor: readonly ClusterScenario[] = [
+export const survivor: readonly SharingScenario[] = [
   scenario('external', ''),
   scenario('stacked', ', the third reboots, and the restore is killed once'),
 ];

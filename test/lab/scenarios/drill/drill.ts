@@ -4,7 +4,7 @@ import { deploy, prepareLab, expectSuccess } from '../deploy.ts';
 import { type Endpoint, endpointSettings, withBalancer, withHaproxy } from '../endpoints/kinds.ts';
 import { checkHealthy } from '../health/status.ts';
 import type { Cluster } from '../verify-cluster.ts';
-import { onStandardCluster, type ClusterScenario } from '../standard-cluster.ts';
+import { onStandardCluster, type SharingScenario } from '../shared-cluster.ts';
 import type { Scenario, Stage } from '../stage.ts';
 import { checkRecoveryAfterKill, checkRebootAndPowerCut } from './interrupted.ts';
 import { checkDrillAgainstClient } from './measured.ts';
@@ -22,12 +22,12 @@ async function checkDrillPasses(stage: Stage, cluster: Cluster, endpoint: Endpoi
 
 const passes = 'the failover drill passes, and an independent client sees the same downtimes';
 
-const withKeepalived: ClusterScenario = {
+const withKeepalived: SharingScenario = {
   name: 'drill/keepalived',
   shows: `${passes}: Keepalived alone`,
   minutes: 20,
   expectedSeconds: 230,
-  ...onStandardCluster('external', (stage, cluster) => checkDrillPasses(stage, cluster, 'keepalived')),
+  ...onStandardCluster('external', 'healthy', (stage, cluster) => checkDrillPasses(stage, cluster, 'keepalived')),
 };
 
 const withBalancers = (['haproxy', 'nginx'] as const).map((endpoint): Scenario => ({
@@ -38,11 +38,11 @@ const withBalancers = (['haproxy', 'nginx'] as const).map((endpoint): Scenario =
   run: async (stage) => checkDrillPasses(stage, await deploy(stage, { endpoint: endpointSettings(endpoint) }), endpoint),
 }));
 
-export const drillDefects: ClusterScenario = {
+export const drillDefects: SharingScenario = {
   name: 'drill-defects',
   shows: 'four clusters that look healthy and are not highly available: the drill names each cause',
   minutes: 20,
-  ...onStandardCluster('external', checkDrillFindsDefects),
+  ...onStandardCluster('external', 'changed', checkDrillFindsDefects),
 };
 
 export const drillKilled: Scenario = {
@@ -86,4 +86,4 @@ const external: Scenario = {
 };
 
 /** The whole drill, with each kind of endpoint. */
-export const drills: readonly ClusterScenario[] = [withKeepalived, ...withBalancers, nodeLocal, external];
+export const drills: readonly SharingScenario[] = [withKeepalived, ...withBalancers, nodeLocal, external];

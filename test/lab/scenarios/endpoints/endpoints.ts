@@ -4,7 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { labSpec, networks, onNode } from '../../lab.ts';
 import { expectSuccess } from '../deploy.ts';
 import type { Cluster } from '../verify-cluster.ts';
-import { onStandardCluster, type ClusterScenario } from '../standard-cluster.ts';
+import { onStandardCluster, type SharingScenario } from '../shared-cluster.ts';
 import type { Stage } from '../stage.ts';
 import { until } from '../until.ts';
 import { whileWriting } from '../while-writing.ts';
@@ -12,12 +12,12 @@ import { endpointSettings } from './kinds.ts';
 import { findVipHolder } from './masters.ts';
 import { cutPower } from './power-cut.ts';
 
-export const endpoints: ClusterScenario = {
+export const endpoints: SharingScenario = {
   name: 'endpoints',
   shows:
     'the endpoint changes from Keepalived alone to HAProxy and NGINX while a client writes; the downtime after a power cut with each',
   minutes: 45,
-  ...onStandardCluster('external', async (stage, cluster) => {
+  ...onStandardCluster('external', 'changed', async (stage, cluster) => {
     const { operator, nodes } = cluster;
     const kubeconfig = await readFile(operator.adminConf, 'utf8');
     await stage.check('another VRRP router with the same VRID and a higher priority does not move the VIP', () =>

@@ -5,17 +5,17 @@ import { checkReapplyIsNoOp, expectSuccess } from '../deploy.ts';
 import { kubectlOutside } from '../kubectl.ts';
 import { verifyClusterExternally } from '../verify-cluster.ts';
 
-import { onStandardCluster, type ClusterScenario } from '../standard-cluster.ts';
+import { onStandardCluster, type SharingScenario } from '../shared-cluster.ts';
 import { whileWriting } from '../while-writing.ts';
 import { verifyStrictHardening, countSecretsInEtcd, yieldsToWorker } from './checks.ts';
 
 /** Changes a running cluster to strict hardening, and back to standard. */
-export const hardening: ClusterScenario = {
+export const hardening: SharingScenario = {
   name: 'hardening',
   shows:
     'a running cluster loses its default protections, gets strict hardening, with Barque killed midway, and standard hardening again: Secrets are decrypted and encrypted, no write is lost',
   minutes: 45,
-  ...onStandardCluster('external', async (stage, cluster) => {
+  ...onStandardCluster('external', 'changed', async (stage, cluster) => {
     const { step, check } = stage;
 
     const { operator, nodes } = cluster;

@@ -5,7 +5,7 @@ import { checkReapplyIsNoOp, expectSuccess } from '../deploy.ts';
 import { runDrill } from '../drill/measured.ts';
 import { getObjects, isReady, kubectlOutside } from '../kubectl.ts';
 import type { Cluster } from '../verify-cluster.ts';
-import { type EtcdTopology, onStandardCluster, type ClusterScenario } from '../standard-cluster.ts';
+import { type EtcdTopology, onStandardCluster, type SharingScenario } from '../shared-cluster.ts';
 import type { Stage } from '../stage.ts';
 import { until } from '../until.ts';
 import { faultGroups } from './faults.ts';
@@ -62,21 +62,21 @@ async function checkHiddenFaultsRepaired(stage: Stage, cluster: Cluster): Promis
   });
 }
 
-function faultsScenario(name: string, etcd: EtcdTopology, from: number, to?: number): ClusterScenario {
+function faultsScenario(name: string, etcd: EtcdTopology, from: number, to?: number): SharingScenario {
   const groups = faultGroups(etcd).slice(from, to);
   return {
     name,
     shows: `with ${etcd} etcd, each fault is named with its host, and most are repaired: ${groups.map(({ title }) => title).join('; ')}`,
     minutes: 30,
     expectedSeconds: 90 + 75 * groups.length,
-    ...onStandardCluster(etcd, async (stage, cluster) => {
+    ...onStandardCluster(etcd, 'healthy', async (stage, cluster) => {
       await checkHealthy(stage, cluster, `keepalived, ${etcd} etcd`);
       await injectAndRepair(stage, cluster, groups);
     }),
   };
 }
 
-export const healthFaults: readonly ClusterScenario[] = [
+export const healthFaults: readonly SharingScenario[] = [
   faultsScenario('health-faults-stacked/files', 'stacked', 0, 5),
   faultsScenario('health-faults/etcd-and-edits', 'external', 5),
   // the later groups do not depend on the topology
@@ -86,38 +86,38 @@ export const healthFaults: readonly ClusterScenario[] = [
     shows: 'broken paths between parts that run, one at a time: status names each, and an observer confirms it',
     minutes: 45,
     expectedSeconds: 900,
-    ...onStandardCluster('external', plantBrokenPaths),
+    ...onStandardCluster('external', 'healthy', plantBrokenPaths),
   },
   {
     name: 'health-faults/restarts',
     shows: 'ten faults that strike only at the next restart: status names each beforehand, and the restart confirms it',
     minutes: 40,
     expectedSeconds: 600,
-    ...onStandardCluster('stacked', plantRestartFaults),
+    ...onStandardCluster('stacked', 'changed', plantRestartFaults),
   },
   {
     name: 'health-faults/two-members',
     shows: 'one member goes on alone with --force-new-cluster, and one repair adds the other two again',
     minutes: 30,
     expectedSeconds: 300,
-    ...onStandardCluster('external', rejoinTwoMembers),
+    ...onStandardCluster('external', 'changed', rejoinTwoMembers),
   },
 ];
 
-export const healthPredictions: ClusterScenario = {
+export const healthPredictions: SharingScenario = {
   name: 'health-predictions',
   shows: 'five seeded combinations of lost components and blocked paths: a power cut of a master ends as status predicted',
   minutes: 35,
   expectedSeconds: 670,
   // these have both outcomes
-  ...onStandardCluster('stacked', (stage, cluster) => checkPredictions(stage, cluster, 1, 5)),
+  ...onStandardCluster('stacked', 'changed', (stage, cluster) => checkPredictions(stage, cluster, 1, 5)),
 };
 
-export const healthApply: ClusterScenario = {
+export const healthApply: SharingScenario = {
   name: 'health-apply',
   shows: 'a cluster with Ready nodes that has lost its redundancy is reported, is repaired by apply, and passes the drill',
   minutes: 30,
-  ...onStandardCluster('external', async (stage, cluster) => {
+  ...onStandardCluster('external', 'healthy', async (stage, cluster) => {
     await checkHiddenFaultsRepaired(stage, cluster);
     await checkReapplyIsNoOp(stage, cluster.operator);
     await stage.check('the drill passes', async () => {

@@ -3,32 +3,29 @@ import { deploy } from '../deploy.ts';
 import { type Case, cases, type Expectation, expectedOutcome } from './cases.ts';
 import { type ClusterInUse, startClusterUse } from './cluster-in-use.ts';
 import { isUsable, runCase } from './run-case.ts';
-import type { Stage } from '../stage.ts';
-import { type ClusterScenario, type EtcdTopology, onStandardCluster } from '../standard-cluster.ts';
-import type { Cluster } from '../verify-cluster.ts';
+import type { Scenario, Stage } from '../stage.ts';
 
-const withEtcd = (etcd: EtcdTopology): ClusterScenario => ({
+const withEtcd = (etcd: 'external' | 'stacked'): Scenario => ({
   name: `apply-guards/${etcd}`,
   shows: `with ${etcd} etcd, after a change of the spec, the bundle or the hosts, an apply is refused or changes nothing: uids, etcd members and processes stay, no write is lost`,
   minutes: 45,
   expectedSeconds: 650,
-  ...onStandardCluster(etcd, (stage, cluster) => {
+  run: (stage) => {
     const pattern = new RegExp(process.env['BARQUE_LAB_CASES'] ?? '');
     return runCases(
       stage,
       etcd,
-      cluster,
       cases.filter(({ changed }) => pattern.test(`${etcd} etcd, ${changed}`)),
     );
-  }),
+  },
 });
 
 /** After a change, an apply either refuses or changes nothing, and the cluster continues to work. */
-export const applyGuards: readonly ClusterScenario[] = [withEtcd('external'), withEtcd('stacked')];
+export const applyGuards: readonly Scenario[] = [withEtcd('external'), withEtcd('stacked')];
 
 /** Runs the cases in order. If a case damages the cluster, a new cluster is deployed for the rest. */
-async function runCases(stage: Stage, etcd: EtcdTopology, first: Cluster, chosen: readonly Case[]): Promise<void> {
-  let inUse: ClusterInUse | undefined = await startClusterUse(stage, first);
+async function runCases(stage: Stage, etcd: 'external' | 'stacked', chosen: readonly Case[]): Promise<void> {
+  let inUse: ClusterInUse | undefined;
   const passed = new Set<Case>();
   const stopUsing = async () => {
     if (!inUse) return;

@@ -5,7 +5,7 @@ import { checkReapplyIsNoOp, changedSteps, expectSuccess } from '../deploy.ts';
 import { kubectlOutside } from '../kubectl.ts';
 import type { Spec } from '../operator.ts';
 import { type Cluster, verifyClusterExternally } from '../verify-cluster.ts';
-import { onStandardCluster, type ClusterScenario } from '../standard-cluster.ts';
+import { onStandardCluster, type SharingScenario } from '../shared-cluster.ts';
 import type { Stage } from '../stage.ts';
 import { until } from '../until.ts';
 import { whileWriting } from '../while-writing.ts';
@@ -15,12 +15,12 @@ import { withPackage } from './with-package.ts';
 const pattern = new RegExp(process.env['BARQUE_LAB_CASES'] ?? '');
 const chosen = fields.filter(({ name }) => pattern.test(name));
 
-const group = (name: keyof typeof fieldGroups, expectedSeconds: number, hasBadSettings = false): ClusterScenario => ({
+const group = (name: keyof typeof fieldGroups, expectedSeconds: number, hasBadSettings = false): SharingScenario => ({
   name: `reconfigure/${name}`,
   shows: `each change takes effect, and no write is lost: ${fields.flatMap((field) => (fieldGroups[name].test(field.name) ? [field.name] : [])).join(', ')}${hasBadSettings ? '; a data path is refused; a bad flag stops at the first master' : ''}`,
   minutes: 40,
   expectedSeconds,
-  ...onStandardCluster('external', (stage, cluster) =>
+  ...onStandardCluster('external', 'changed', (stage, cluster) =>
     changeEach(
       stage,
       cluster,
@@ -30,12 +30,12 @@ const group = (name: keyof typeof fieldGroups, expectedSeconds: number, hasBadSe
   ),
 });
 
-const allAtOnce: ClusterScenario = {
+const allAtOnce: SharingScenario = {
   name: 'reconfigure/stacked',
   shows: 'with stacked etcd, all settings in one apply; another apply is killed and resumed',
   minutes: 40,
   expectedSeconds: 560,
-  ...onStandardCluster('stacked', async (stage, cluster) => {
+  ...onStandardCluster('stacked', 'changed', async (stage, cluster) => {
     const [context, first] = await withPackageBundle(stage, cluster);
     // host-gw has no port
     const together = chosen.filter(({ name, prepare }) => prepare === undefined && !/taken back$|plugin\.port$/.test(name));
@@ -45,7 +45,7 @@ const allAtOnce: ClusterScenario = {
 };
 
 /** Changes every setting that can be changed, one after the other, while a client writes. */
-export const reconfigure: readonly ClusterScenario[] = [
+export const reconfigure: readonly SharingScenario[] = [
   group('api-server', 550),
   group('etcd-and-controllers', 650, true),
   group('nodes-and-network', 650),
