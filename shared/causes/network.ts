@@ -171,8 +171,8 @@ export const noNameserver: KnownCause = {
 };
 
 /**
- * The cluster's DNS forwards queries to itself, because the host's resolv.conf names an address of the host. coredns/coredns#2087
- * and #2795.
+ * The cluster's DNS forwards queries to itself, because its resolv.conf names a loopback address. coredns/coredns#2087 and #2795.
+ * With Kubernetes 1.38, a pod also gets 127.0.0.1 where the host has no nameserver.
  */
 export const dnsLoop: KnownCause = {
   id: 'dns-loop',
@@ -180,17 +180,17 @@ export const dnsLoop: KnownCause = {
   pattern: /plugin\/loop: (?:Loop \(.{1,100}\) detected|Seen .{1,200} more than twice, loop detected)/,
   messages: {
     en: () => ({
-      what: 'CoreDNS forwards queries to itself: the host is its own nameserver',
+      what: 'CoreDNS forwards queries to itself: the host is its own nameserver, or has none',
       remedies: [
         'Set a real DNS server in `/etc/resolv.conf` of the host, or in the file that the kubelet gives to pods (`resolvConf`)',
-        'If the site has no DNS server, use the node’s own address as the nameserver, never 127.0.0.1. CoreDNS does not start with an empty resolv.conf',
+        'If the site has no DNS server, use the node’s own address as the nameserver, never 127.0.0.1. CoreDNS does not work with an empty resolv.conf',
       ],
     }),
     zh: () => ({
-      what: '集群 DNS 在查询自己：主机将自身设为 DNS 服务器',
+      what: '集群 DNS 在查询自己：主机将自身设为 DNS 服务器，或未配置 DNS 服务器',
       remedies: [
         '在主机的 `/etc/resolv.conf` 或 kubelet 提供给 Pod 的文件（`resolvConf`）中填写真正的 DNS 服务器',
-        '如果没有 DNS 服务器，填写节点自身的地址，不要填 127.0.0.1：文件为空时 CoreDNS 无法启动',
+        '如果没有 DNS 服务器，填写节点自身的地址，不要填 127.0.0.1：文件为空时 CoreDNS 无法工作',
       ],
     }),
   },

@@ -119,7 +119,8 @@ function listFaults(nodes: readonly string[]): Record<string, RestartFault> {
     nameserver: {
       what: "the pods' resolv.conf has no nameserver",
       report: 'coredns/coredns#5952',
-      ...ofResolver(nodes, 'search example.test', 'no-nameserver', 'plugin/forward: no .* found'),
+      // from Kubernetes 1.38 on, the pod then gets 127.0.0.1
+      ...ofResolver(nodes, 'search example.test', 'no-nameserver', 'plugin/forward: no .* found|plugin/loop: Loop'),
     },
     checkpoint: {
       what: "the CPU manager's checkpoint is corrupt",
