@@ -169,9 +169,10 @@ function listFaults(nodes: readonly string[]): Record<string, RestartFault> {
 async function assertNamed(stage: Stage, { operator }: Cluster, { named: [code, text] }: RestartFault): Promise<void> {
   const { findings, reboots, works } = await readHealth(stage, operator);
   const found = findings.filter(({ problem }) => problem.code.match(code) && JSON.stringify(problem).includes(text));
-  assert.ok(found.length > 0, findings.map(formatFinding).join('\n'));
+  const all = findings.map(formatFinding).join('\n');
+  assert.ok(found.length > 0 && works === 'yes', `works: ${works}\n${all}`);
   const hosts = reboots.filter(({ host }) => found.some((one) => one.hosts?.includes(host)));
-  assert.deepEqual([works, hosts.length > 0, hosts.filter(({ comesBack }) => comesBack === 'yes')], ['yes', true, []]);
+  assert.deepEqual([hosts.length > 0, hosts.filter(({ comesBack }) => comesBack === 'yes')], [true, []]);
   stage.say(`        ${found.slice(0, 1).map(formatFinding).join()} ${JSON.stringify(found[0]?.problem.evidence ?? [])}`);
 }
 
