@@ -8,6 +8,16 @@ import type { Stage } from '../stage.ts';
 import type { Cluster } from '../verify-cluster.ts';
 import { whileWriting } from '../while-writing.ts';
 
+const kubeletEdit = 'maxPods: 99';
+
+export async function editKubelet({ lab }: Stage): Promise<void> {
+  await onNode(lab, 'w1', `echo '${kubeletEdit}' >>${layout.kubeletConfig} && systemctl restart kubelet`);
+}
+
+export async function assertKubeletEdited({ lab }: Stage): Promise<void> {
+  await onNode(lab, 'w1', `grep -qx '${kubeletEdit}' ${layout.kubeletConfig}`);
+}
+
 export async function checkRepairs(stage: Stage, { operator, topology }: Cluster): Promise<void> {
   const { lab, step } = stage;
   const isStacked = topology === 'stacked';

@@ -17,7 +17,7 @@ import { until } from '../until.ts';
 import { deployForUpgrade, type Upgradable } from '../upgrade/upgrade.ts';
 import { type Cluster, verifyClusterExternally } from '../verify-cluster.ts';
 import { whileWriting } from '../while-writing.ts';
-import { checkConverges, checkRepairs } from './checks.ts';
+import { assertKubeletEdited, checkConverges, checkRepairs, editKubelet } from './checks.ts';
 
 const [, , from, to] = condaForgePath;
 
@@ -75,6 +75,8 @@ export const newestRelease: Scenario = {
     });
     await verifyClusterExternally(stage, cluster);
     await copyFile(join(cluster.operator.workspace, 'cluster.yaml'), cluster.operator.specFile);
+    await stage.step('a kubelet is edited by hand', () => editKubelet(stage));
     await checkConverges(stage, cluster);
+    await stage.check('the kubelet has kept its edit', () => assertKubeletEdited(stage));
   },
 };

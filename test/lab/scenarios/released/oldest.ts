@@ -12,10 +12,9 @@ import { buildRelease, findMissingCommit, releases } from '../releases.ts';
 import type { Scenario, Stage } from '../stage.ts';
 import { until } from '../until.ts';
 import type { Cluster } from '../verify-cluster.ts';
-import { checkConverges, checkRepairs } from './checks.ts';
+import { assertKubeletEdited, checkConverges, checkRepairs, editKubelet } from './checks.ts';
 
 const [commit, version] = [releases.first, condaForgePath[3]];
-const kubeletEdit = 'maxPods: 99';
 const dnsEdit = '# edited by hand';
 
 /** Every line of the files that Barque and kubeadm wrote, except credentials, kubeadm's inputs and the copies of applied objects. */
@@ -28,8 +27,7 @@ const listTimers = `systemctl list-unit-files --no-legend 'barque-*' | awk '{ pr
 
 async function readState(stage: Stage, { operator, nodes }: Cluster): Promise<Map<string, Footprint>> {
   const kubectl = await kubectlOutside(stage, operator, version);
-  const lines = (text: string): string[] =>
-    text.split('\n').filter((line) => line.trim() !== '' && !line.includes(kubeletEdit) && !line.includes(dnsEdit));
+  const lines = (text: string): string[] => text.split('\n').filter((line) => line.trim() !== '' && !line.includes(dnsEdit));
   const specs = 'jsonpath={range .items[*]}{.metadata.name} {.spec.template.spec}{"\\n"}{end}';
   const data = (namespace: string, name: string, key: string) =>
     kubectl(['-n', namespace, 'get', 'configmap', name, '-o', `go-template={{index .data "${key}"}}`]);
@@ -86,7 +84,7 @@ async function converge(stage: Stage): Promise<void> {
     await kubectl(['-n', 'kube-system', 'patch', 'configmap', 'coredns', '--patch', patch]);
     await kubectl(['-n', 'kube-system', 'delete', 'pods', '--selector', 'k8s-app=kube-dns']);
     await kubectl(['-n', 'kube-system', 'rollout', 'status', 'deployment/coredns', '--timeout=120s']);
-    await onNode(lab, 'w1', `echo '${kubeletEdit}' >>${layout.kubeletConfig} && systemctl restart kubelet`);
+    await editKubelet(stage);
   });
   await check('status names what is outdated, and fails only for a declared risk', async () => {
     const { findings, exitStatus, notCompared } = await readHealth(stage, operator);
@@ -94,11 +92,14 @@ async function converge(stage: Stage): Promise<void> {
     const found = findings.flatMap(({ problem }) => (problem.code === 'drift.outdated-risk' ? [problem.params['risk']] : []));
     assert.deepEqual([found.toSorted(), exitStatus, notCompared], [['empty-etcd', 'vip-twice'], 1, ['images']]);
   });
-  await checkConverges(stage, cluster);
-  await check('the edits are there', async () => {
-    assert.ok((await readCorefile()).includes(dnsEdit));
-    await onNode(lab, 'w1', `grep -qx '${kubeletEdit}' ${layout.kubeletConfig}`);
+  await step('the safe defaults are refused while they would overwrite the kubelet’s edit', async () => {
+    const { status, problems } = await operator.with({ flags: ['--allow-restarts'] }).run('apply');
+    assert.deepEqual([status, problems.map(({ code, host }) => [code, host])], [2, [['drift.edit-overwritten', 'w1']]]);
+    await assertKubeletEdited(stage);
   });
+  await step('barque repair --discard-edits', () => expectSuccess(operator.operate(['repair', '--discard-edits']).ended));
+  await checkConverges(stage, cluster);
+  await check('CoreDNS has kept its edit', async () => assert.ok((await readCorefile()).includes(dnsEdit)));
   const converged = await step('its files and objects are read', () => readState(stage, cluster));
   await check('the first master, booted alone with an empty etcd directory, serves nothing', () =>
     checkEmptyMemberServesNothing(stage, cluster),
