@@ -182,8 +182,7 @@ export const upgrade: Scenario = {
 export const upgradeToDefault: Scenario = {
   name: 'upgrade-to-default',
   isCached: hasKits(previousVersion),
-  shows:
-    'from the minor version before the default one, external etcd, under a writing client and a client of a service; then runc alone',
+  shows: 'from the minor version before the default one, external etcd, under a writing client and a client of a service',
   minutes: 45,
   expectedSeconds: 600,
   run: async (stage) => {
