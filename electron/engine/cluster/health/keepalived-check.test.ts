@@ -104,6 +104,26 @@ describe("Keepalived's check script", () => {
     expect(await passes()).toBe(false);
   });
 
+  test('takes the API server for lost until it has answered, and after a minute without success', async () => {
+    const checkAt = async (uptime: string) => {
+      await setUptime(uptime);
+      return [await passes(), await read('api-lost')];
+    };
+    expect(await checkAt('100.00')).toEqual([false, '1\n']);
+    await respond('api', '200');
+    expect(await checkAt('100.00')).toEqual([true, '0\n']);
+    expect(await checkAt('160.00')).toEqual([false, '0\n']);
+    expect(await checkAt('160.01')).toEqual([false, '1\n']);
+    await respond('api', '0 200');
+    expect(await checkAt('160.01')).toEqual([true, '0\n']);
+  });
+
+  test('does not take the API server of a master that releases the VIP for lost', async () => {
+    await writeFile(join(dir, 'aside'), '1500\n');
+    await respond('api', '200');
+    expect([await passes(), await read('api-lost')]).toEqual([false, '0\n']);
+  });
+
   test('holds Keepalived in FAULT while the node address is gone', async () => {
     await respond('api', '200');
     await setUptime('101.10');

@@ -8,6 +8,8 @@ import { vipReleaseSeconds, keepalivedPaths, keepalivedRun, type Settings } from
 const periodSeconds = 0.6;
 /** The age at which a success no longer counts, in hundredths of a second. It outlasts an etcd leader election. */
 const maxAge = 450;
+/** How long a master may fail to serve before its API server counts as lost, in the same unit. Replacing a master takes longer. */
+const lostAge = 6000;
 /** A poller exits after an hour. Its successor verifies the server's certificate again, and runs the current script. */
 const requestsPerPoller = 6000;
 
@@ -123,7 +125,7 @@ export interface HealthPage {
  * Keepalived's check script. It succeeds if the master is not releasing the VIP, and the local API server's /readyz has succeeded
  * recently and has not failed twice in a row. With HAProxy, any API server that HAProxy reaches is enough. The script's argument
  * is the revision (a hash) of the configuration.
- * In the script, `note FILE REVISION` records a revision, and `refused` handles a refused connection.
+ * In the script, `note FILE VALUE` records a value, `refused` handles a refused connection, and `served` is when `serves` last held.
  */
 export const keepalivedCheck = ({ port }: Settings, node: ComponentNode, haproxy?: HealthPage): string => `#!/bin/sh
 exec 2>/dev/null
@@ -134,13 +136,22 @@ note() {
   read -r noted <"$1"
   [ "$noted" = "$2" ] || echo "$2" >"$1"
 }
+serves() {
+${haproxy ? `  [ "$backends" = up ] && return\n` : ''}  # after one failure the next answer decides; a line that was read while it was written is read again
+  healthy api && [ "$failures" = 0 ] && return
+  [ "$failures" != 1 ] || sleep ${periodSeconds}
+  healthy api
+}
 
 note ${keepalivedPaths.revision} "$1"
 poll api https://${node.nodeAddress}:${port}/readyz --output /dev/null --cacert ${layout.kubernetesPki}/ca.crt
-${haproxy ? haproxyPoll(haproxy) : ''}${addressCheck(node, isApiSilent)}${vipReleaseCheck}${haproxy ? `[ "$backends" = up ] && exit 0\n` : ''}# after one failure the next answer decides; a line that was read while it was written is read again
-healthy api && [ "$failures" = 0 ] && exit 0
-[ "$failures" != 1 ] || sleep ${periodSeconds}
-healthy api
+${haproxy ? haproxyPoll(haproxy) : ''}${addressCheck(node, isApiSilent)}serves
+result=$?
+clock
+[ $result != 0 ] || echo $now 1<>${keepalivedRun}/served
+read -r served <${keepalivedRun}/served && [ $((now - served)) -le ${lostAge} ] && lost=0 || lost=1
+note ${keepalivedPaths.apiLost} $lost
+${vipReleaseCheck}exit $result
 `;
 
 const haproxyPoll = ({ socket, revision }: HealthPage): string => `poll haproxy http://haproxy/ --unix-socket ${socket}

@@ -26,8 +26,15 @@ test('all masters start with the same VRRP priority, so none preempts a healthy 
   expect(renderConfig(cluster.first)).not.toContain('nopreempt');
 });
 
-test('a single master keeps the VIP while its health check fails, because the check only affects the VRRP priority', () => {
-  expect(keepalivedConfig({ ...settings, peersOnly: true }, [cluster.first], cluster.first)).toContain('weight 50\n');
+test('a failed health check only lowers the priority, so that the VIP stays while all API servers are slow', () => {
+  const config = keepalivedConfig({ ...settings, peersOnly: true }, cluster.masters, cluster.first);
+  expect(/vrrp_script api \{[^}]*\}/.exec(config)?.[0]).toContain('weight 50\n');
+});
+
+test('only a master that ignores unknown peers leaves the election when its API server is lost', () => {
+  const leaves = (peersOnly: boolean, masters = cluster.masters) =>
+    /track_file \{[^}]*lost/.test(keepalivedConfig({ ...settings, peersOnly }, masters, cluster.first));
+  expect([leaves(true), leaves(false), leaves(true, [cluster.first])]).toEqual([true, false, false]);
 });
 
 test('a single master has no peers', () => {

@@ -22,6 +22,8 @@ export const keepalivedPaths = {
   legacyVipRelease: `${directory}/aside`,
   /** Contains 1 for a moment when the API server has exited, 2 while the node address is gone, and otherwise 0. */
   apiExited: `${run}/api-ended`,
+  /** Contains 1 until the master has served the API, and once it has not for a minute; otherwise 0. */
+  apiLost: `${run}/api-lost`,
   /** The revision of the configuration that Keepalived is using, written by the health check. */
   revision: `${run}/revision`,
 } as const;
@@ -65,7 +67,8 @@ export interface Settings {
  * - Each unicast peer needs its own line: keepalived ignores all but the first on a line.
  * - `peersOnly`: otherwise one pod with a raw socket can make all masters give up the VIP. A removed master that restarts
  *   would then ignore the adverts of its replacement, which is not among its peers, and claim the VIP. So with `peersOnly`, a
- *   master without an API server leaves the election (weight 0).
+ *   master whose API server is lost (`api-lost`) stays in FAULT. A failed check is not enough: under load, or while etcd is
+ *   slow, all masters fail theirs at once, and none would have the VIP.
  * - The check gets the revision of the configuration as an argument and records it. This shows which configuration Keepalived is
  *   using, because it reads a changed one only after SIGHUP. A reload keeps the state and the VIP, even on all masters at
  *   once, so the files can change while the pod is running.
@@ -97,19 +100,28 @@ export function unicastLines(peerList: readonly string[], { nodeAddress }: Peer,
   return block && `${sources}    unicast_src_ip ${nodeAddress}\n    unicast_peer {\n${block}    }\n`;
 }
 
-/** The blocks that let a check script put Keepalived into FAULT. A host without peers has neither, and keeps the VIP. */
-export const faultTracking = {
-  file: `track_file ended {\n    file "${keepalivedPaths.apiExited}"\n    weight 0\n    init_file 0 overwrite\n}\n\n`,
-  tracked: '    track_file {\n        ended\n    }\n',
+/** The files by which a check script puts Keepalived into FAULT, with any value but 0. */
+const faultFiles = {
+  ended: { path: keepalivedPaths.apiExited, initial: '0 overwrite' },
+  lost: { path: keepalivedPaths.apiLost, initial: '1' },
 } as const;
+
+/** The blocks that declare and track such files. A host without peers has neither, and keeps the VIP. */
+export function faultTracking(unicast: string, names: readonly (keyof typeof faultFiles)[]): { files: string; tracked: string } {
+  if (unicast === '') return { files: '', tracked: '' };
+  const files = names.map((name) => {
+    const { path, initial } = faultFiles[name];
+    return `track_file ${name} {\n    file "${path}"\n    weight 0\n    init_file ${initial}\n}\n\n`;
+  });
+  return { files: files.join(''), tracked: `    track_file {\n${names.map((name) => `        ${name}\n`).join('')}    }\n` };
+}
 
 function renderConfig(settings: Settings, peerList: readonly Peer[], node: ComponentNode, revision: string): string {
   if (!node.nic) throw new Error(`no NIC has the node address of ${node.name}: the checks refuse that`);
   const nic = node.nic.name;
   const addresses = peerList.map(({ nodeAddress }) => nodeAddress);
   const unicast = unicastLines(addresses, node, settings.peersOnly === true);
-  // a healthy master has priority 150 either way, so the VIP stays where it is while `peersOnly` is being switched
-  const weight = settings.peersOnly && unicast !== '' ? 0 : 50;
+  const tracking = faultTracking(unicast, settings.peersOnly ? ['ended', 'lost'] : ['ended']);
   const addressBlock = (name: string, address: string | undefined): string =>
     address === undefined ? '' : `    ${name} {\n        ${address}/${node.prefix} dev ${nic}\n    }\n`;
   return `global_defs {
@@ -125,20 +137,20 @@ vrrp_script api {
     timeout 6
     fall 1
     rise 2
-    weight ${weight}
+    weight 50
     init_fail
 }
 
-${unicast && faultTracking.file}vrrp_instance api {
+${tracking.files}vrrp_instance api {
     state BACKUP
     interface ${nic}
     virtual_router_id ${settings.virtualRouterId}
-    priority ${150 - weight}
+    priority 100
     advert_int 0.2
 ${unicast}${addressBlock('virtual_ipaddress', settings.address)}${addressBlock('virtual_ipaddress_excluded', settings.additionalVip)}    track_script {
         api
     }
-${unicast && faultTracking.tracked}}
+${tracking.tracked}}
 `;
 }
 

@@ -46,6 +46,7 @@ export function directorConfiguration(service: VirtualService, members: Director
   const { nic } = node;
   if (!nic) throw new Error(`cannot configure Keepalived on ${node.name}: no NIC has its address`);
   const unicast = unicastLines(members.directors.toSorted(), node, members.peersOnly);
+  const tracking = faultTracking(unicast, ['ended']);
   const realServer = (master: string): string => `    real_server ${master} ${port} {
         TCP_CHECK {
             delay_loop 0.25
@@ -85,7 +86,7 @@ vrrp_script forwards {
     init_fail
 }
 
-${unicast && faultTracking.file}vrrp_instance api {
+${tracking.files}vrrp_instance api {
     state BACKUP
     interface ${nic.name}
     virtual_router_id ${virtualRouterId}
@@ -97,7 +98,7 @@ ${unicast}    virtual_ipaddress {
     track_script {
         forwards
     }
-${unicast && faultTracking.tracked}}
+${tracking.tracked}}
 
 virtual_server ${address} ${port} {
     protocol TCP

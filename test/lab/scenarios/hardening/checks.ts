@@ -104,6 +104,21 @@ export async function yieldsToWorker(stage: Stage, { nodes }: Cluster): Promise<
   return newLog.includes(`received advert from ${from} with higher priority`);
 }
 
+/** Freezes all API servers until every master has failed its check, and returns the VIP's holders at that time. */
+export async function findHoldersWhileAllHang(stage: Stage, { nodes }: Cluster): Promise<string[]> {
+  const masters = nodes.filter(({ role }) => role === 'master');
+  const onMasters = (command: string) => Promise.all(masters.map(({ name }) => onNode(stage.lab, name, command)));
+  const lastCheck = "cat /var/log/pods/*/keepalived/*.log | grep 'VRRP_Script(api)' | tail -n 1";
+  await onMasters('pkill -STOP -x kube-apiserver');
+  try {
+    const haveFailed = async () => (await onMasters(lastCheck)).every((line) => line.includes('failed')) || undefined;
+    await until('every master has failed its check', 30, haveFailed, stage.signal);
+    return await findVipHolders(stage, nodes, 1);
+  } finally {
+    await onMasters('pkill -CONT -x kube-apiserver');
+  }
+}
+
 /** Runs `barque scan`, and reports a summary. */
 export async function runScan({ lab, say }: Stage, { operator: { workspace, secrets } }: Cluster): Promise<Scan> {
   const output = await inLab(lab, [process.execPath, program, 'scan', '-w', workspace, '--secrets', secrets, '--json']);

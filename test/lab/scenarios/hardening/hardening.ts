@@ -7,7 +7,7 @@ import { verifyClusterExternally } from '../verify-cluster.ts';
 
 import { onStandardCluster, type SharingScenario } from '../shared-cluster.ts';
 import { whileWriting } from '../while-writing.ts';
-import { verifyStrictHardening, countSecretsInEtcd, yieldsToWorker } from './checks.ts';
+import { verifyStrictHardening, countSecretsInEtcd, findHoldersWhileAllHang, yieldsToWorker } from './checks.ts';
 
 /** Changes a running cluster to strict hardening, and back to standard. */
 export const hardening: SharingScenario = {
@@ -25,6 +25,9 @@ export const hardening: SharingScenario = {
       assert.equal(await kubectl(['get', 'secret', 'earlier', '-o', 'jsonpath={.data.word}']), btoa('kept'));
     await check('by default, a VRRP advertisement from a worker is ignored', async () =>
       assert.ok(!(await yieldsToWorker(stage, cluster))),
+    );
+    await check('a master keeps the VIP while all API servers hang', async () =>
+      assert.notDeepEqual(await findHoldersWhileAllHang(stage, cluster), []),
     );
 
     await operator.writeSpec({ ...labSpec(nodes), encryptSecrets: false, vrrpPeersOnly: false });
