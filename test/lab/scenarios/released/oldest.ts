@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { keepalivedPaths } from '../../../../shared/components/endpoint/keepalived/keepalived.ts';
 import { layout } from '../../../../shared/model/layout.ts';
 import { findMissingConda, hasKits } from '../../kit/kit.ts';
 import { condaForgePath } from '../../kit/recipes.ts';
@@ -61,6 +62,12 @@ async function checkEmptyMemberServesNothing(stage: Stage, { nodes }: Cluster): 
   await until('etcd refuses to start', 120, () => onNode(lab, 'm1', hasRefused).then(() => true), signal);
   const askApi = `${layout.kubectl} --kubeconfig ${layout.adminConf} --request-timeout=10s get namespaces`;
   await onNode(lab, 'm1', `! test -e /var/lib/etcd/member/wal && ! ${askApi}`);
+  const hasChecked = `test -s ${keepalivedPaths.revision}`;
+  await until('Keepalived runs its check', 120, () => onNode(lab, 'm1', hasChecked).then(() => true), signal);
+  // only the log of the present container, which would have claimed the VIP within a second
+  const log = await onNode(lab, 'm1', 'cat "$(ls -t /var/log/pods/*/keepalived/*.log | head -n 1)"');
+  assert.match(log, /Entering FAULT STATE/);
+  assert.doesNotMatch(log, /Entering MASTER STATE/);
 }
 
 async function converge(stage: Stage): Promise<void> {
@@ -101,7 +108,7 @@ async function converge(stage: Stage): Promise<void> {
   await checkConverges(stage, cluster);
   await check('CoreDNS has kept its edit', async () => assert.ok((await readCorefile()).includes(dnsEdit)));
   const converged = await step('its files and objects are read', () => readState(stage, cluster));
-  await check('the first master, booted alone with an empty etcd directory, serves nothing', () =>
+  await check('the first master, booted alone with an empty etcd directory, serves nothing and takes no VIP', () =>
     checkEmptyMemberServesNothing(stage, cluster),
   );
   await down(lab);
