@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { off, on } from '../../lab.ts';
+import { run } from '../../command.ts';
+import { nodeNetnsPrefix, off, on, vipAddress } from '../../lab.ts';
 import type { BarqueOptions } from '../barque.ts';
 import { expectSuccess } from '../deploy.ts';
 import { changesBetween, type Footprint, readFullFootprints } from '../footprint.ts';
 import { getObjects, isReady } from '../kubectl.ts';
-import { findVipHolders } from '../verify-cluster.ts';
 import { reinstall, waitForLogins } from '../in-use/damage.ts';
 import { until } from '../until.ts';
 import { readStartTimes } from '../in-use/cluster-state.ts';
@@ -66,7 +66,7 @@ export async function replaceAtSameAddress(membership: Membership): Promise<void
  * @param watchSeconds for how long it is watched before it is cleaned
  */
 export async function replaceByAnother(membership: Membership, watchSeconds: number): Promise<void> {
-  const { stage, hosts } = membership;
+  const { stage } = membership;
   const { lab, step, signal } = stage;
   const [lost = '', ...others] = membership.masters;
   const masters = [...others, ...membership.spare().slice(0, 1)];
@@ -81,9 +81,16 @@ export async function replaceByAnother(membership: Membership, watchSeconds: num
   const { operator, nic } = membership.cluster();
   await step(`${lost} comes back, and does not take the VIP`, async () => {
     await on(lab, lost, { signal });
+    // not over SSH, which a host may be too busy to answer while it boots
+    const holdsVip = async (name: string) => {
+      const [nsenter = '', ...args] = await nodeNetnsPrefix(lab, name);
+      return (await run(nsenter, [...args, 'ip', '-o', '-4', 'address', 'show', 'to', `${vipAddress(nic)}/32`])).trim() !== '';
+    };
+    const watched = [...masters, lost];
     for (let second = 0; second < watchSeconds; second += 2) {
       await sleep(2000, undefined, { signal });
-      const holders = await findVipHolders(stage, hosts, nic);
+      const held = await Promise.all(watched.map(holdsVip));
+      const holders = watched.filter((_, index) => held[index]);
       assert.ok(holders.length === 1 && !holders.includes(lost), `held by ${holders.join(', ') || 'nobody'}`);
     }
   });
