@@ -64,9 +64,9 @@ async function checkEmptyMemberServesNothing(stage: Stage, { nodes }: Cluster): 
   await onNode(lab, 'm1', `! test -e /var/lib/etcd/member/wal && ! ${askApi}`);
   const hasChecked = `test -s ${keepalivedPaths.revision}`;
   await until('Keepalived runs its check', 120, () => onNode(lab, 'm1', hasChecked).then(() => true), signal);
-  // only the log of the present container, which would have claimed the VIP within a second
+  // the older logs are from before the boot
   const log = await onNode(lab, 'm1', 'cat "$(ls -t /var/log/pods/*/keepalived/*.log | head -n 1)"');
-  assert.match(log, /Entering FAULT STATE/);
+  assert.match(log, /entering FAULT state \(tracked file lost/);
   assert.doesNotMatch(log, /Entering MASTER STATE/);
 }
 
