@@ -10,6 +10,8 @@ export interface ScenarioOutcome {
   /** Whether the scenario was aborted before any check had failed. */
   readonly interrupted: boolean;
   readonly seconds: number;
+  /** For how long it had printed nothing when it was aborted; 0 if it was not. */
+  readonly silentSeconds: number;
   /** The titles of the steps and checks that failed. */
   readonly failed: readonly string[];
   /** The time budgets that it exceeded. */
@@ -32,8 +34,13 @@ const graceMs = 30_000;
 
 /** Runs a scenario, and leaves its nodes as they are. */
 export async function runScenario({ name, shows, minutes, run }: Scenario, options: ScenarioOptions): Promise<ScenarioOutcome> {
-  const { keep, print = say, onFailure } = options;
+  const { keep, onFailure } = options;
   const startedAt = performance.now();
+  let printedAt = startedAt;
+  const print = (line: string): void => {
+    printedAt = performance.now();
+    (options.print ?? say)(line);
+  };
   print(`${name}: ${shows}`);
   const timeout = AbortSignal.timeout(minutes * 60_000);
   const failure = new AbortController();
@@ -45,8 +52,11 @@ export async function runScenario({ name, shows, minutes, run }: Scenario, optio
     print(line);
   });
   let passed = false;
-  const stop = { isClean: false };
-  const noteInterruption = () => void (stop.isClean = stage.failures().length === 0);
+  const stop = { isClean: false, silentSeconds: 0 };
+  const noteInterruption = (): void => {
+    stop.isClean = stage.failures().length === 0;
+    stop.silentSeconds = (performance.now() - printedAt) / 1000;
+  };
   options.signal.addEventListener('abort', noteInterruption, { once: true });
   let abandon = (): void => undefined;
   let grace: NodeJS.Timeout | undefined;
@@ -75,7 +85,8 @@ export async function runScenario({ name, shows, minutes, run }: Scenario, optio
   }
   const outcome = passed ? 'passed' : interrupted ? 'interrupted' : 'FAILED';
   print(`${outcome} ${name} (${seconds} s)\n`);
-  return { passed, interrupted, seconds, failed: stage.failures(), missed: stage.missed(), measured };
+  const { silentSeconds } = stop;
+  return { passed, interrupted, seconds, silentSeconds, failed: stage.failures(), missed: stage.missed(), measured };
 }
 
 /** Runs a scenario and removes its lab afterwards; with `keep`, a lab with a failure stays. */

@@ -6,6 +6,7 @@ import {
   candidatesWithin,
   chooseRound,
   estimateSeconds,
+  hasHung,
   inPlayingOrder,
   neededSeconds,
   remainingAt,
@@ -101,6 +102,11 @@ test("a scenario's duration is estimated from its last passing run, including th
   );
   expect(estimates).toEqual([100, 180, 7]);
   expect(neededSeconds(fake('a'), { a: ran(1) })).toBe(150);
+});
+
+test('a deployment on a slow machine is no hang', () => {
+  const hangs = [0, 330, 401].map((silentSeconds) => hasHung(fake('a'), { a: ran(1) }, silentSeconds));
+  expect(hangs).toEqual([false, false, true]);
 });
 
 test('a time-limited run picks the scenarios with changed code whose last automated run passed', () => {

@@ -17,6 +17,8 @@ export const roundLimitSeconds = 3 * 60 * 60;
 const deploymentSeconds = 80;
 /** Within a time limit, a scenario is only started if it could take so much longer than it did. */
 const slowdown = 1.5;
+/** The same deployment takes 68 to 330 s on different machines, so a scenario's whole duration cannot tell a hang. */
+const hangFactor = 4;
 
 /** The exit status of `--prepare` on a machine that cannot run the lab. */
 export const labUnavailableStatus = 77;
@@ -122,3 +124,7 @@ export function candidatesWithin<S extends Planned>(
 /** The time that must be left for a scenario to be started. */
 export const neededSeconds = (scenario: Planned, results: Results): number =>
   Math.ceil(estimateSeconds(scenario, results) * slowdown);
+
+/** Whether a scenario that the time limit has ended was stuck in one step, and not just slow. */
+export const hasHung = (scenario: Planned, results: Results, silentSeconds: number): boolean =>
+  silentSeconds > hangFactor * estimateSeconds(scenario, results);

@@ -16,6 +16,7 @@ import {
   candidatesWithin,
   chooseRound,
   estimateSeconds,
+  hasHung,
   hasPassedUnattended,
   inPlayingOrder,
   labUnavailableStatus,
@@ -208,9 +209,8 @@ async function main(args: readonly string[]): Promise<number> {
         return what !== undefined;
       },
       onPlayed: (scenario, played, reusedCluster) => {
-        // one that the time limit ends has no result, unless it has taken so long that it must be hanging
-        const hangs = !ended.aborted && played.seconds > 2 * neededSeconds(scenario, before);
-        if (played.interrupted && !hangs) return;
+        // one that is ended while it makes progress has no result
+        if (played.interrupted && (ended.aborted || !hasHung(scenario, before, played.silentSeconds))) return;
         outcomes.set(scenario.name, played);
         if (commit !== undefined && !signal.aborted) record(scenario.name, resultOf(commit, played, reusedCluster));
       },

@@ -127,6 +127,17 @@ test.each([false, true])('an aborted scenario counts as interrupted unless a che
   expect(result).toMatchObject({ passed: false, interrupted: !hasFailed });
 });
 
+test('an aborted scenario reports the time since its last step ended', async ({ onTestFinished }) => {
+  vi.useFakeTimers({ toFake: ['performance'] });
+  onTestFinished(() => void vi.useRealTimers());
+  const stop = new AbortController();
+  const result = await runFake(async ({ step }) => {
+    await step('slow', async () => vi.advanceTimersByTime(320_000));
+    await step('aborted', () => (vi.advanceTimersByTime(7000), stop.abort(), fail()));
+  }, stop.signal);
+  expect(result).toMatchObject({ interrupted: true, seconds: 327, silentSeconds: 7 });
+});
+
 test('a scenario that ignores its signal is abandoned', async ({ onTestFinished }) => {
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
   onTestFinished(() => void vi.useRealTimers());
