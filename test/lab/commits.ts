@@ -14,19 +14,23 @@ const recorded = [
   'test/bench/table/results.json',
   'docs/performance.md',
 ];
-const allButRecords = ['--', ':/', ...recorded.map((path) => `:(top,exclude)${path}`)];
+const allBut = (paths: readonly string[]): string[] => ['--', ':/', ...paths.map((path) => `:(top,exclude)${path}`)];
+const allButRecords = allBut(recorded);
+const product = allBut(['test', 'docs', 'README*.md', 'CHANGELOG.md', 'CONTRIBUTING.md']);
 
 const git = (cwd: string, ...args: string[]): string =>
   execFileSync('git', args, { cwd, encoding: 'utf8', stdio: 'pipe' }).trim();
 
-/** The newest commit up to `revision` that changed more than records, as a full hash. */
-const lastChange = (cwd: string, revision: string): string =>
-  git(cwd, 'rev-list', '-1', '--end-of-options', `${revision}^{commit}`, ...allButRecords);
+/** The newest commit up to `revision` that changed these paths, as a full hash. */
+const lastChange = (cwd: string, revision: string, paths: readonly string[] = allButRecords): string =>
+  git(cwd, 'rev-list', '-1', '--end-of-options', `${revision}^{commit}`, ...paths);
+
+const isChanged = (cwd: string, paths: readonly string[]): boolean =>
+  git(cwd, 'status', '--porcelain', '--untracked-files=no', ...paths) !== '';
 
 /** The commit of this checkout, for `Result.commit`, with a plus sign if files were changed since. */
 export function commitHere(cwd: string = import.meta.dirname): string {
-  const changed = git(cwd, 'status', '--porcelain', '--untracked-files=no', ...allButRecords);
-  return `${git(cwd, 'rev-parse', '--short=8', lastChange(cwd, 'HEAD'))}${changed === '' ? '' : '+'}`;
+  return `${git(cwd, 'rev-parse', '--short=8', lastChange(cwd, 'HEAD'))}${isChanged(cwd, allButRecords) ? '+' : ''}`;
 }
 
 /** A commit and its descendants up to this checkout, as full hashes. @throws TypeError if the clone does not have it */
@@ -38,3 +42,7 @@ export function commitsSince(base: string, cwd: string = import.meta.dirname): s
     throw new TypeError(`this clone has no commit '${base}'`, { cause });
   }
 }
+
+/** The commits that differ from this checkout only in tests and documents, as full hashes. */
+export const commitsOfThisProduct = (cwd: string = import.meta.dirname): string[] =>
+  isChanged(cwd, product) ? [] : commitsSince(lastChange(cwd, 'HEAD', product), cwd);

@@ -3,7 +3,7 @@ import { parseArgs } from 'node:util';
 import { defaultVersion } from '../../shared/catalog/releases.ts';
 import { bundle } from './bundle/bundle.ts';
 import { claimLab } from './claim.ts';
-import { commitHere, commitsSince } from './commits.ts';
+import { commitHere, commitsOfThisProduct, commitsSince } from './commits.ts';
 import { changedSince, findOutdatedReason } from './covered.ts';
 import { labDriver, logFile } from './driver.ts';
 import { hasKits } from './kit/kit.ts';
@@ -33,8 +33,8 @@ import { runSequence } from './sequence.ts';
 
 const usage = `npm run test:lab -- [OPTION...] [SCENARIO...]     a round, unless scenarios are named; it is recorded, and can be resumed
 
-  --release         what a release must pass, in about six hours; recorded and resumed like a round
-  --all             every scenario and variant, in the same way
+  --release         what a release must pass, in about six hours; a pass counts until the product changes
+  --all             every scenario and variant; recorded and resumed like a round
   --within SECONDS  the scenarios whose code has changed since they passed, except smoke, as far as they fit into this time
   --base COMMIT     with --within: changed since this commit; with --all: not passed at this commit or a later one
   --prepare         install and build what smoke needs, and start nothing; exit status ${labUnavailableStatus} if this machine cannot run the lab
@@ -168,7 +168,9 @@ async function main(args: readonly string[]): Promise<number> {
           wanted: round ?? inPlayingOrder(values.release ? forRelease : values.all ? scenarios : findScenarios(names)),
         }
       : await changedAndCached(values.base);
-  const due = values.all && values.base !== undefined ? withoutPassAt(commitsSince(values.base), wanted, before) : wanted;
+  const base = values.all ? values.base : undefined;
+  const counted = values.release ? commitsOfThisProduct() : base === undefined ? [] : commitsSince(base);
+  const due = withoutPassAt(counted, wanted, before);
   const remaining = isResumable && commit !== undefined ? remainingAt(commit, due, before) : due;
   if (values.list || isResumable) {
     for (const one of remaining) say(`${one.name.padEnd(34)} ${duration(estimateSeconds(one, before)).padStart(7)}`);
