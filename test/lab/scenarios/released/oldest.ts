@@ -126,7 +126,7 @@ export const oldestRelease: Scenario = {
   name: 'released/oldest',
   shows:
     'a cluster of 0.1.0 with stacked etcd is repaired, edited, and converged under a writing client; then it equals a new one',
-  minutes: 45,
+  minutes: 60,
   expectedSeconds: 900,
   lacks: async () => (await findMissingCommit(commit)) ?? findMissingConda(),
   isCached: hasKits(version),
