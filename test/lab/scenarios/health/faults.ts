@@ -9,6 +9,8 @@ export interface Fault {
   /** The node on which the fault is injected. The finding must name it, unless the fault is cluster-wide (`ofCluster`). */
   readonly on: string;
   readonly ofCluster?: true;
+  /** Whether the node must not lead etcd: a newly elected leader sends an empty member its data, and no fault is left. */
+  readonly ofFollower?: true;
   /** The command that injects the fault, or the file whose certificate is to expire. */
   readonly plant: string | { readonly expires: string };
   readonly code: ProblemCode;
@@ -95,6 +97,7 @@ export function faultGroups(topology: Topology): FaultGroup[] {
   const damagedMember = (on: string, what: string, change: string): Fault => ({
     what,
     on,
+    ofFollower: true,
     code: 'health.etcd-member-damaged',
     plant: `pkill -STOP -x etcd; ${change}; ${kill('etcd')}`,
     isGone: `${etcdctl(topology, 'endpoint', 'health', '--cluster')} && ls -d /var/lib/etcd/member/wal`,

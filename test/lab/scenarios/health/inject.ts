@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { onNode } from '../../lab.ts';
 import { describeExit } from '../barque.ts';
 import { expectSuccess } from '../deploy.ts';
+import { moveEtcdLeader } from '../endpoints/masters.ts';
 import { getObjects, isReady, type Kubectl, kubectlOutside } from '../kubectl.ts';
 import type { Cluster } from '../verify-cluster.ts';
 import type { Stage } from '../stage.ts';
@@ -44,7 +45,10 @@ export async function injectAndRepair(stage: Stage, cluster: Cluster, groups: re
   );
 }
 
-async function injectAndAwaitFindings(stage: Stage, { operator }: Cluster, { faults }: FaultGroup): Promise<void> {
+async function injectAndAwaitFindings(stage: Stage, cluster: Cluster, { faults }: FaultGroup): Promise<void> {
+  const { operator } = cluster;
+  const followers = faults.filter(({ ofFollower }) => ofFollower).map(({ on }) => on);
+  if (followers.length > 0) await moveEtcdLeader(stage, cluster, (name) => !followers.includes(name));
   for (const { on, plant } of faults)
     await (typeof plant === 'string'
       ? onNode(stage.lab, on, plant)
