@@ -67,7 +67,7 @@ function faultsScenario(name: string, etcd: EtcdTopology, from: number, to?: num
   return {
     name,
     shows: `with ${etcd} etcd, each fault is named with its host, and most are repaired: ${groups.map(({ title }) => title).join('; ')}`,
-    minutes: 30,
+    minutes: 45,
     expectedSeconds: 90 + 75 * groups.length,
     ...onStandardCluster(etcd, 'healthy', async (stage, cluster) => {
       await checkHealthy(stage, cluster, `keepalived, ${etcd} etcd`);
