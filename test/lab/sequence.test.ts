@@ -132,8 +132,12 @@ test('an aborted scenario reports the time since its last step ended', async ({ 
   onTestFinished(() => void vi.useRealTimers());
   const stop = new AbortController();
   const result = await runFake(async ({ step }) => {
-    await step('slow', async () => vi.advanceTimersByTime(320_000));
-    await step('aborted', () => (vi.advanceTimersByTime(7000), stop.abort(), fail()));
+    await step('slow', () => vi.advanceTimersByTimeAsync(320_000));
+    await step('aborted', async () => {
+      await vi.advanceTimersByTimeAsync(7000);
+      stop.abort();
+      await fail();
+    });
   }, stop.signal);
   expect(result).toMatchObject({ interrupted: true, seconds: 327, silentSeconds: 7 });
 });
