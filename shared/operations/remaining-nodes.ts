@@ -8,7 +8,6 @@ import { finalCleanupSteps } from './planner/handover.ts';
 import { packages } from './planner/packages.ts';
 import { componentContext } from './planner/component-context.ts';
 import { prepare } from './planner/prepare.ts';
-import { healthChecksAfter } from './planner/health-checks-after.ts';
 import type { StepDraft } from './planner/step.ts';
 import { nodeSshSteps } from './planner/trust.ts';
 import type { ClusterSpec } from '../spec/cluster-spec.ts';
@@ -95,7 +94,7 @@ const stepsListingNodes = (site: Site, removesMasters: boolean): (StepDraft & { 
       : [];
   });
 
-/** Updates the node lists in the configuration of the remaining nodes, and then runs the health checks. */
+/** Updates the node lists in the configuration of the remaining nodes and of the endpoint hosts. */
 export function updateRemainingNodes(site: Site, removesMasters: boolean, needs: readonly StepId[]): StepDraft[] {
   const { nodes, unreachable, nodeSshPublicKeys: nodeSshKeys, spec, first: firstMaster } = site;
   // the SSH keys between nodes are not updated while some nodes are unreachable, because their keys would be dropped
@@ -115,8 +114,7 @@ export function updateRemainingNodes(site: Site, removesMasters: boolean, needs:
         : []),
     ],
   }));
-  const all = [...steps, ...(removesMasters ? updateEndpointHosts(site, needs) : [])];
-  return [...all, ...healthChecksAfter(site, all)];
+  return [...steps, ...(removesMasters ? updateEndpointHosts(site, needs) : [])];
 }
 
 /** The steps that a removal defers to the next apply, because they replace a pod and so need the bundle's image. */

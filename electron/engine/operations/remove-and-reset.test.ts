@@ -230,6 +230,24 @@ describe('replacing a master', () => {
     expect(await refusals(practice.deploy())).toContain('cluster.left-before master-3');
   });
 
+  it.each([
+    ['drops it from the VRRP peers', undefined],
+    ['keeps it as a VRRP peer while another host is off', 'worker-1'],
+  ])('a reset of the old host %s, and leaves nothing to apply', async (_, off) => {
+    ({ practice } = await savedCluster(3, 1));
+    const spec = without('master-3');
+    practice.onHost('master-3').cutPower();
+    await practice.operate({ ...removal('master-3'), gone: true });
+    await practice.onHost('master-3').start();
+    if (off) practice.onHost(off).cutPower();
+    const reset = await practice.operate({ operation: 'reset', nodes: ['master-3'] }, { spec: practice.spec });
+    expect(reset).toMatchObject({ outcome: 'success' });
+    if (off) await practice.onHost(off).start();
+    const isPeerOf = (host: string) => keepalivedConfigOn(host)?.includes(`${addressOf('master-3')} `);
+    expect(['master-1', 'master-2'].map(isPeerOf)).toEqual([off !== undefined, off !== undefined]);
+    expect(await practice.deploy({ spec })).toMatchObject({ result: { outcome: 'success' }, changes: 0 });
+  });
+
   it("keeps the node's name in the spec if that entry now points to another host", async () => {
     practice = await startPractice(4, 0);
     const [first, second, third, fourth] = practice.spec.nodes;

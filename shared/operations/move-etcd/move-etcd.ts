@@ -19,6 +19,7 @@ import { healthCheck, staticPods } from '../planner/restart.ts';
 import { apiOutageWarnings, rollingUpdate } from '../planner/rolling-update.ts';
 import { removeScheduledBackup } from '../planner/scheduled-backup.ts';
 import { remainingSite, updateRemainingNodes } from '../remaining-nodes.ts';
+import { healthChecksAfter } from '../planner/health-checks-after.ts';
 import { previousDataPath } from '../restore/new-member.ts';
 import { isServing } from '../../cluster/state.ts';
 import type { MoveEtcdRequest } from './request.ts';
@@ -73,10 +74,11 @@ export const moveEtcd: Planner<MoveEtcdRequest> = {
       ],
     }));
     const kept = [...new Set(inOrder.map((node) => previousDataPath(node, request.requestedAt)))].join(', ');
+    const updates = updateRemainingNodes(site, true, stepIds(retirements.slice(-1)));
     return {
       refused,
       warnings: apiOutageWarnings(site),
-      steps: [...retirements, ...updateRemainingNodes(site, true, stepIds(retirements.slice(-1)))],
+      steps: [...retirements, ...updates, ...healthChecksAfter(site, updates)],
       monitoring: planMonitoring(cluster, {}, resultOf).monitoring,
       notes: () => [
         {

@@ -32,6 +32,7 @@ import { removalPhase } from '../../plan/phases.ts';
 import { runAfter } from '../planner/run-after.ts';
 import { rescueSnapshots, snapshotQueries, type SnapshotRescue } from '../scheduled-snapshots.ts';
 import { findStrandedVolumes, strandedVolumeProblems } from './volumes.ts';
+import { healthChecksAfter } from '../planner/health-checks-after.ts';
 import { hostsOf } from '../planner/cluster-hosts.ts';
 import { isControlPlane } from '../../spec/roles.ts';
 import { isControlPlaneServing } from '../planner/rolling-update.ts';
@@ -195,15 +196,9 @@ function buildSteps(cluster: ObservedCluster, site: Site, request: RemoveNodeReq
     if (isInTurn) previousMasterIds = [stepId(lifecycle.removeNode, target)];
     return [...drain, ...master, ...hostCleanup, nodeDeletion];
   });
-  const removesMasters = nodes.some(isControlPlane);
-  return [
-    ...runAfter(rescue.steps, steps),
-    ...updateRemainingNodes(
-      site,
-      removesMasters,
-      nodes.map((node) => stepId(lifecycle.removeNode, node)),
-    ),
-  ];
+  const deletions = nodes.map((node) => stepId(lifecycle.removeNode, node));
+  const updates = updateRemainingNodes(site, nodes.some(isControlPlane), deletions);
+  return [...runAfter(rescue.steps, steps), ...updates, ...healthChecksAfter(site, updates)];
 }
 
 const deleteNodeStep = ({ first: firstMaster, spec }: Site, target: NamedNode, needs: readonly StepId[]): StepDraft => ({

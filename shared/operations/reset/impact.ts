@@ -12,7 +12,7 @@ export const resetImpact: DescribeImpact<ResetRequest> = ({ nodes }, plan) => {
         en: `Kubernetes, its containers and its files on ${nameNodes(nodes).en}.`,
         zh: `${nameNodes(nodes).zh}上的 Kubernetes 及其容器和文件。`,
       },
-      kept: sentences({ en: 'Everything on the other hosts.', zh: '其他主机上的全部内容。' }, hostFiles),
+      kept: sentences({ en: 'The rest of the cluster.', zh: '集群的其余部分。' }, hostFiles),
       node: nodes.length === 1 ? nodes[0] : undefined,
     };
   return {

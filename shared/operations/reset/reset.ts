@@ -14,6 +14,7 @@ import { resetEndpointHosts } from '../planner/endpoint-hosts.ts';
 import { layout } from '../../model/layout.ts';
 import { runAfter } from '../planner/run-after.ts';
 import { rescueSnapshots, snapshotQueries } from '../scheduled-snapshots.ts';
+import { dropCleanedPeers } from './cleaned-peers.ts';
 import { removalPhase } from '../../plan/phases.ts';
 
 /** Undoes everything that Barque changed, on all hosts at the same time. No pods are moved to other nodes first. */
@@ -29,9 +30,7 @@ export const reset: Planner<ResetRequest> = {
   queries: (cluster, request) => snapshotQueries(selectNodes(cluster, request)),
   plan: (cluster, request, resultOf) => {
     const selected = selectNodes(cluster, request);
-    // a removed host that came back is dropped from the record's lost hosts once it is cleaned
-    const notCleaned = (lostAddresses: readonly string[]) =>
-      lostAddresses.filter((address) => !selected.some((node) => node.nodeAddress === address));
+    const peerUpdate = request.nodes && dropCleanedPeers(cluster, selected);
     const unreachableWarnings = [...cluster.unreachable, ...unreachableEndpointHosts(cluster)]
       .filter(({ name }) => isSelected(request, name))
       .map(({ name }) => problem('reset.unreached', {}, { host: name }));
@@ -43,12 +42,9 @@ export const reset: Planner<ResetRequest> = {
       steps: runAfter(rescue.steps, [
         ...selected.flatMap((node) => cleanHostSteps(cluster, node, rescue)),
         ...(request.nodes ? selected.flatMap((node) => deleteStaleNode(cluster, node)) : resetEndpointHosts(cluster)),
+        ...(peerUpdate?.steps ?? []),
       ]),
-      recordOnSuccess: (record) => {
-        if (request.nodes === undefined) return undefined;
-        const { gone: lostAddresses } = record;
-        return { ...record, ...(lostAddresses && { gone: notCleaned(lostAddresses) }) };
-      },
+      recordOnSuccess: (record) => request.nodes && { ...record, ...(peerUpdate && { gone: peerUpdate.lostAddresses }) },
     };
   },
 };
