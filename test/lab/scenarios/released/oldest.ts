@@ -8,7 +8,7 @@ import { program } from '../barque.ts';
 import { deploy, expectSuccess, prepareLab } from '../deploy.ts';
 import { changesBetween, type Footprint } from '../footprint.ts';
 import { formatFinding, readHealth } from '../health/status.ts';
-import { kubectlOutside } from '../kubectl.ts';
+import { type Kubectl, kubectlOutside } from '../kubectl.ts';
 import { buildRelease, findMissingCommit, releases } from '../releases.ts';
 import type { Scenario, Stage } from '../stage.ts';
 import { until } from '../until.ts';
@@ -17,6 +17,19 @@ import { assertKubeletEdited, checkConverges, checkRepairs, editKubelet } from '
 
 const [commit, version] = [releases.first, condaForgePath[3]];
 const dnsEdit = '# edited by hand';
+const dnsPods = ['-n', 'kube-system', 'pods', '--selector', 'k8s-app=kube-dns'];
+const dnsRollout = ['-n', 'kube-system', 'rollout', 'status', 'deployment/coredns', '--timeout=120s'];
+
+/** 0.1.0 and the scheduler leave it to chance, and with both pods on one master the cluster is rightly not healthy. */
+async function spreadDns(kubectl: Kubectl): Promise<void> {
+  const placement = await kubectl(['get', ...dnsPods, '-o', 'jsonpath={.items[0].metadata.name} {.items[*].spec.nodeName}']);
+  const [pod = '', node = '', ...otherNodes] = placement.trim().split(' ');
+  if (otherNodes.some((other) => other !== node)) return;
+  await kubectl(['cordon', node]);
+  await kubectl(['-n', 'kube-system', 'delete', 'pod', pod]);
+  await kubectl(dnsRollout);
+  await kubectl(['uncordon', node]);
+}
 
 /** Every line of the files that Barque and kubeadm wrote, except credentials, kubeadm's inputs and the copies of applied objects. */
 const readFiles = String.raw`find /etc/barque /etc/etcd /etc/kubernetes/manifests /etc/kubernetes/hardening /etc/systemd/system/kubelet.* \
@@ -77,6 +90,8 @@ async function converge(stage: Stage): Promise<void> {
   const cluster = await prepareLab(stage, options);
   const { operator } = cluster;
   await step('deployed by 0.1.0', () => expectSuccess(operator.run('apply', { program: oldProgram })));
+  const kubectl = await kubectlOutside(stage, operator, version);
+  await step('CoreDNS runs on two nodes', () => spreadDns(kubectl));
   // these must not need the records that a later apply writes
   await check('barque certs list', async () => {
     const argv = [program, 'certs', 'list', '-w', operator.workspace, '--secrets', operator.secrets, '--yes'];
@@ -84,13 +99,13 @@ async function converge(stage: Stage): Promise<void> {
   });
   await step('barque verify', () => expectSuccess(operator.startInWorkspace('verify').ended));
   await checkRepairs(stage, cluster);
-  const kubectl = await kubectlOutside(stage, operator, version);
   const readCorefile = () => kubectl(['-n', 'kube-system', 'get', 'configmap', 'coredns', '-o', 'jsonpath={.data.Corefile}']);
   await step('CoreDNS and a kubelet are edited by hand', async () => {
     const patch = JSON.stringify({ data: { Corefile: `${dnsEdit}\n${await readCorefile()}` } });
     await kubectl(['-n', 'kube-system', 'patch', 'configmap', 'coredns', '--patch', patch]);
-    await kubectl(['-n', 'kube-system', 'delete', 'pods', '--selector', 'k8s-app=kube-dns']);
-    await kubectl(['-n', 'kube-system', 'rollout', 'status', 'deployment/coredns', '--timeout=120s']);
+    await kubectl(['delete', ...dnsPods]);
+    await kubectl(dnsRollout);
+    await spreadDns(kubectl);
     await editKubelet(stage);
   });
   await check('status names what is outdated, and fails only for a declared risk', async () => {
