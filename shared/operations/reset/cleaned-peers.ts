@@ -5,13 +5,12 @@ import { clean } from '../../plan/steps/node-lifecycle.ts';
 import type { ObservedCluster } from '../operation.ts';
 import type { StepDraft } from '../planner/step.ts';
 import { remainingSite, updateRemainingNodes } from '../remaining-nodes.ts';
-import { listOpenRuns } from '../unfinished/rules.ts';
 
 /** Whether every host can get new lists of peers now, and no other operation is in the middle of changing them. */
 const isSettled = (cluster: ObservedCluster): boolean =>
   cluster.state.kind === 'running' &&
   cluster.isDeleted !== true &&
-  [...cluster.unreachable, ...unreachableEndpointHosts(cluster), ...listOpenRuns(cluster.record)].length === 0;
+  [...cluster.unreachable, ...unreachableEndpointHosts(cluster), ...(cluster.record.operations?.unfinished ?? [])].length === 0;
 
 /**
  * A master that was removed while it was off stays a VRRP peer, because it may return. Once it is cleaned, the other hosts and
