@@ -27,6 +27,20 @@ export interface PendingOperation extends Pick<Operation<unknown>, 'restarts'> {
 /** The maximum number of findings reported as warnings; the cluster status shows all of them. */
 const maxWarnings = 20;
 
+/** The manual edits that an operation's changes would overwrite. */
+export const findOverwrittenEdits = (
+  diagnoses: readonly Diagnosis[],
+  operation: Pick<PendingOperation, 'changesOn' | 'layoutOn'>,
+): Problem[] =>
+  diagnoses.flatMap(({ fix, problem: { host = '' } }) => {
+    const layout = operation.layoutOn(host);
+    if (layout === undefined || fix?.kind !== 'file' || fix.reason !== 'edited') return [];
+    const { path } = fix.file;
+    return operation.changesOn(host).some((resource) => writesFile(layout, resource, path))
+      ? [problem('drift.edit-overwritten', { path }, { host })]
+      : [];
+  });
+
 /**
  * Sorts health findings into blockers (`refused`) and warnings. An existing fault blocks an operation only if the operation would
  * turn it into an outage.
@@ -35,14 +49,7 @@ export function healthPreflight(
   diagnoses: readonly Diagnosis[],
   operation: PendingOperation,
 ): Record<'refused' | 'warnings', Problem[]> {
-  const overwrittenEdits = diagnoses.flatMap(({ fix, problem: { host = '' } }) => {
-    const layout = operation.layoutOn(host);
-    if (layout === undefined || fix?.kind !== 'file' || fix.reason !== 'edited') return [];
-    const { path } = fix.file;
-    return operation.changesOn(host).some((resource) => writesFile(layout, resource, path))
-      ? [problem('drift.edit-overwritten', { path }, { host })]
-      : [];
-  });
+  const overwrittenEdits = findOverwrittenEdits(diagnoses, operation);
   // the cluster's state is checked separately, against the operation's `allowedIn`
   const findings = diagnoses.filter(
     ({ severity, problem: { code } }) => severity !== 'advice' && code !== 'health.cluster-state',

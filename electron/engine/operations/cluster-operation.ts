@@ -125,6 +125,7 @@ export async function prepareClusterOperation<Request extends AnyRequest, Planne
     secretsKey,
     isDeleted: deletedRecord !== undefined,
     isRestoring: listOpenRuns(record).some((run) => changeOf(run) === 'data'),
+    diagnoses: health?.diagnoses,
   };
   if (planner.workspaceBytes) await requireDiskSpace(workspace, planner.workspaceBytes(cluster));
   const resultOf = await runQueries(planner.queries?.(cluster, request) ?? [], fleet, signal);

@@ -248,6 +248,19 @@ describe('replacing a master', () => {
     expect(await practice.deploy({ spec })).toMatchObject({ result: { outcome: 'success' }, changes: 0 });
   });
 
+  it('a reset of the old host keeps a manual edit on another master', async () => {
+    ({ practice } = await savedCluster(3, 1));
+    practice.onHost('master-3').cutPower();
+    await practice.operate({ ...removal('master-3'), gone: true });
+    await practice.onHost('master-3').start();
+    const edited = `${keepalivedConfigOn('master-1')}# edited by hand\n`;
+    practice.onHost('master-1').writeFile('/etc/barque/keepalived/keepalived.conf', edited);
+    const reset = await practice.operate({ operation: 'reset', nodes: ['master-3'] }, { spec: practice.spec });
+    expect(reset).toMatchObject({ outcome: 'success' });
+    expect(keepalivedConfigOn('master-1')).toBe(edited);
+    expect((await readRecord(practice.workspace.dir))?.gone).toEqual([addressOf('master-3')]);
+  });
+
   it("keeps the node's name in the spec if that entry now points to another host", async () => {
     practice = await startPractice(4, 0);
     const [first, second, third, fourth] = practice.spec.nodes;
