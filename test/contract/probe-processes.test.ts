@@ -21,13 +21,14 @@ describe.skipIf(!canCount)('the processes that the node helper starts (needs roo
   writeFileSync(helper, helperText());
 
   function countProcesses(requests: readonly NodeRequest<unknown>[]): number {
-    const sent = [...toBatches(requests), run(5, ['sh', '-c', 'echo $$'])];
+    const sent = toBatches(requests);
     const lines = sent.map(({ verb, args, lines: more = '' }, id) => requestLine(id, verb, args) + more);
     const input = `${directory} ${directory} /usr/bin:/bin\n${lines.join('')}`;
-    const { stdout } = spawnSync('unshare', [...isolated, 'sh', helper], { input });
+    // counted after the helper's exit: within a request, the two sides of its pipeline start in any order
+    const { stdout, stderr } = spawnSync('unshare', [...isolated, 'sh', '-c', 'sh "$0"; true & echo $! >&2', helper], { input });
     const frames = new FrameReader().push(stdout.subarray(stdout.indexOf('\n') + 1));
     expect(frames.map(({ status }) => status)).toEqual(sent.map(() => 0));
-    return Number(frames.at(-1)?.output.toString());
+    return Number(stderr.toString());
   }
 
   it.each([
