@@ -12,6 +12,8 @@ export type Fix =
       readonly file: TrackedFile;
       readonly reason: 'lost' | 'edited' | 'expired';
       readonly isCorrupt?: boolean;
+      /** Of the edited content. */
+      readonly digest?: string | undefined;
     }
   | { readonly kind: 'start' | 'enable'; readonly unit: string }
   /** For a duplicate manifest of a static pod. */

@@ -81,7 +81,7 @@ function editFinding({ inspection }: ExaminedNode, file: TrackedFile, startOf: S
   const { path, consumer = '' } = file;
   const isUnloaded = (inspection.files.get(path)?.changed ?? 0) > (startOf(consumer) ?? Infinity);
   return advice('upkeep', problem('drift.file-edited', { path, ...(isUnloaded && { unloadedBy: consumer }) }), {
-    fix: { kind: 'file', file, reason: 'edited' },
+    fix: { kind: 'file', file, reason: 'edited', digest: inspection.files.get(path)?.digest },
     revertsManualEdit: true,
     ...(isUnloaded && { doubtsReboot: true }),
   });

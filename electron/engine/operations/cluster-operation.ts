@@ -18,6 +18,7 @@ import { needsBundle } from '../../../shared/operations/bundle-fields.ts';
 import { snapshotCleanup } from '../../../shared/operations/planner/snapshot/steps.ts';
 import { backupFirst } from '../../../shared/operations/planner/snapshot/backup-first.ts';
 import { type AnyRequest, type OperationRequest, buildRunName, clusterOperationOf } from '../../../shared/operations/requests.ts';
+import { keepEditsFirst } from '../../../shared/operations/planner/keep-edits.ts';
 import { buildPlan } from '../../../shared/operations/planner/plan.ts';
 import type { StepDraft } from '../../../shared/operations/planner/step.ts';
 import { problem, ProblemError, throwAll } from '../../../shared/problems/problem.ts';
@@ -149,6 +150,7 @@ export async function prepareClusterOperation<Request extends AnyRequest, Planne
   const firstAttempt = await firstAttemptAt(workspace, request);
   const { preflightSteps } = intent;
   const checked = preflightSteps ? { plan: buildPlan(site, preflightSteps), diffs: await diffSteps(preflightSteps) } : desired;
+  const discardsEdits = 'discardEdits' in request && request.discardEdits === true;
   const healthFindings = healthWarnings(
     health,
     { ...checked, site },
@@ -157,7 +159,7 @@ export async function prepareClusterOperation<Request extends AnyRequest, Planne
       continuesUpgrade: operation.installsBundle === true && health?.status.condition?.kind === 'upgrade-paused',
       isResumed: firstAttempt !== undefined,
       overridesMaintenanceOf: (host) => operation.overridesMaintenance ?? buildRunName(request).nodes?.includes(host) === true,
-      protectsEdits: operation.restarts === 'kubelets' && !('discardEdits' in request && request.discardEdits === true),
+      protectsEdits: operation.restarts === 'kubelets' && !discardsEdits,
     },
   );
   // the record when the run starts, and after it has succeeded
@@ -177,7 +179,10 @@ export async function prepareClusterOperation<Request extends AnyRequest, Planne
     now: Date.now(),
   });
   throwAll(backup.refused);
-  const plan = buildPlan(site, runAfter(backup.steps, intent.steps));
+  const unasked = discardsEdits ? [] : healthFindings.map((finding) => finding.problem);
+  const keptEdits = keepEditsFirst(health?.diagnoses ?? [], unasked, intent.steps);
+  const firstSteps = [...backup.steps, ...keptEdits.steps];
+  const plan = buildPlan(site, runAfter(firstSteps, intent.steps));
   const warnings = [
     ...(health?.status.localProblems ?? []),
     ...intent.warnings,
@@ -193,7 +198,7 @@ export async function prepareClusterOperation<Request extends AnyRequest, Planne
     contextOf,
     plan,
     recordTransition,
-    diffs: new Map([...(await diffSteps(backup.steps)), ...desired.diffs]),
+    diffs: new Map([...(await diffSteps(firstSteps)), ...desired.diffs]),
     // aborts the run if the cluster's state has changed since planning
     confirm: (latest) => {
       const currentKind = found.deriveState(latest).kind;
@@ -231,7 +236,9 @@ export async function prepareClusterOperation<Request extends AnyRequest, Planne
     accepted,
     warnings: [
       ...findings,
-      ...healthFindings.filter((finding) => !isAlreadyReported(finding.problem, warnings)),
+      ...healthFindings
+        .filter((finding) => !isAlreadyReported(finding.problem, warnings))
+        .map((finding) => ({ ...finding, problem: keptEdits.withCopy(finding.problem) })),
       ...warnings.map((cause): Finding => ({ check: request.operation, ...warning(cause) })),
     ],
   };

@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, it } from 'vitest';
 import { layout } from '../../../shared/model/layout.ts';
 import { formatBackupName } from '../../../shared/cluster/backups/backup.ts';
-import { ProblemError } from '../../../shared/problems/problem.ts';
+import { type Problem, ProblemError } from '../../../shared/problems/problem.ts';
 import { wasDeployed } from '../workspace/journal/was-deployed.ts';
 import { latestRequest } from '../workspace/journal/run-request.ts';
 import { kubectl, readClusterView } from '../simulator/cluster-view.fixture.ts';
@@ -246,6 +246,23 @@ describe('replacing a master', () => {
     const isPeerOf = (host: string) => keepalivedConfigOn(host)?.includes(`${addressOf('master-3')} `);
     expect(['master-1', 'master-2'].map(isPeerOf)).toEqual([off !== undefined, off !== undefined]);
     expect(await practice.deploy({ spec })).toMatchObject({ result: { outcome: 'success' }, changes: 0 });
+  });
+
+  it('a removal copies the manual edits that it overwrites on the remaining masters', async () => {
+    ({ practice } = await savedCluster(3, 1));
+    const path = '/etc/barque/keepalived/keepalived.conf';
+    const edited = `${keepalivedConfigOn('master-1')}# edited by hand\n`;
+    for (const host of ['master-1', 'master-3']) practice.onHost(host).writeFile(path, edited);
+    const warnings: Problem[] = [];
+    const { outcome } = await practice.operate(removal('master-3'), {
+      onPlanned: (planned) => void warnings.push(...planned.warnings.map(({ problem }) => problem)),
+    });
+    expect(outcome).toBe('success');
+    expect(keepalivedConfigOn('master-1')).not.toContain('edited by hand');
+    const copies = warnings.filter(({ code }) => code === 'drift.edit-overwritten');
+    expect(copies).toMatchObject([{ code: 'drift.edit-overwritten', host: 'master-1', params: { path } }]);
+    expect(practice.onHost('master-1').readFile(String(copies[0]?.params['copy']))).toBe(edited);
+    expect(await practice.deploy({ spec: without('master-3') })).toMatchObject({ result: { outcome: 'success' }, changes: 0 });
   });
 
   it('a reset of the old host keeps a manual edit on another master', async () => {

@@ -122,31 +122,35 @@ export const driftProblems = {
       { cli: '执行一次 `barque repair`，以记录当前文件', ui: '选择一次“修复”，以记录当前文件' },
     ],
   ),
-  'drift.edit-overwritten': kind<{ path: string }>({
+  'drift.edit-overwritten': kind<{ path: string; copy?: string }>({
     retry: false,
     en: (p) => ({
-      what: 'A manual edit would be lost',
-      found: `${p.path} was edited manually, and this operation would overwrite it`,
+      what: p.copy ? 'A manual edit will be overwritten' : 'A manual edit would be lost',
+      found: `${p.path} was edited manually, and this operation ${p.copy ? `first copies it to ${p.copy}` : 'would overwrite it'}`,
       expected: 'the file unchanged since Barque wrote it',
-      remedies: [
-        'Move the setting into the spec (`merge`), so that the new file includes it',
-        {
-          cli: 'Then discard the edit: add `--discard-edits`, or run `barque repair --discard-edits` first',
-          ui: 'Then click “Repair” on the “Overview” page, and discard the manual edits',
-        },
-      ],
+      remedies: p.copy
+        ? ['If the setting is still needed, take it from the copy afterwards']
+        : [
+            'Move the setting into the spec (`merge`), so that the new file includes it',
+            {
+              cli: 'Then discard the edit: add `--discard-edits`, or run `barque repair --discard-edits` first',
+              ui: 'Then click “Repair” on the “Overview” page, and discard the manual edits',
+            },
+          ],
     }),
     zh: (p) => ({
-      what: '手工修改将会丢失',
-      found: `${p.path} 被手工修改过，而此操作会重写该文件`,
+      what: p.copy ? '手工修改将被覆盖' : '手工修改将会丢失',
+      found: `${p.path} 被手工修改过，${p.copy ? `此操作会先将其复制到 ${p.copy}` : '而此操作会重写该文件'}`,
       expected: '文件与 Barque 写入时一致',
-      remedies: [
-        '将该设置写入集群配置（`merge`），使新文件包含它',
-        {
-          cli: '然后放弃该修改：加上 `--discard-edits`，或先执行 `barque repair --discard-edits`',
-          ui: '然后放弃该修改：在“概览”页面选择“修复”，并放弃手工修改',
-        },
-      ],
+      remedies: p.copy
+        ? ['如仍需要该设置，请在操作完成后从副本中取回']
+        : [
+            '将该设置写入集群配置（`merge`），使新文件包含它',
+            {
+              cli: '然后放弃该修改：加上 `--discard-edits`，或先执行 `barque repair --discard-edits`',
+              ui: '然后放弃该修改：在“概览”页面选择“修复”，并放弃手工修改',
+            },
+          ],
     }),
   }),
   // An apply is refused until the cluster is repaired.

@@ -25,7 +25,13 @@ export const healthSamples = {
   })),
   'drift.unit-disabled': [{ unit: 'kubelet.service', state: 'disabled' }],
   'drift.no-baseline': [{ hosts: ['m1', 'w1'] }],
-  'drift.edit-overwritten': [{ path: '/var/lib/kubelet/config.yaml' }],
+  'drift.edit-overwritten': [
+    { path: '/var/lib/kubelet/config.yaml' },
+    {
+      path: '/etc/barque/keepalived/keepalived.conf',
+      copy: '/var/lib/barque/discarded/before-update/etc_barque_keepalived_keepalived.conf.3f2a9c1e',
+    },
+  ],
   // an apply is refused until the cluster is repaired
   'repair.first': [{}],
   'repair.manifest-missing': [{ path: '/etc/kubernetes/manifests/etcd.yaml' }],

@@ -6,6 +6,7 @@ import { combineDirections } from '../../health/outdated/versions.ts';
 import type { LocalizedText } from '../../model/language.ts';
 import { layout } from '../../model/layout.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
+import { discardedBeforeUpdate, keepCopies } from '../discarded.ts';
 import { type DuePart, listRequested, withImages } from '../planner/parts/due.ts';
 
 /** What an apply may update besides that which its spec asks for. */
@@ -38,25 +39,14 @@ const hasOlderVersion = ({ outdated }: ComparedPart): boolean => outdated.some((
 
 const isProgram = (path: string): boolean => [layout.bin, layout.cniBin].some((directory) => path.startsWith(`${directory}/`));
 
-/** Copies the files that may hold an edit, beside those that a repair discards. */
-function keepCopies({ outdated }: ComparedPart): Resource[] {
-  const directory = `${layout.state}/discarded/before-update`;
-  const copies = outdated.flatMap(({ what: path, unknownOrigin: digest }): Resource[] => {
-    if (digest === undefined) return [];
-    const copy = `${directory}/${path.slice(1).replaceAll('/', '_')}.${digest.slice(-8)}`;
-    return [
-      {
-        kind: 'command',
-        unit: 'update-keep',
-        argv: ['cp', path, copy],
-        done: ['test', '-e', copy],
-        timeoutSeconds: 30,
-        undo: 'none-needed',
-      },
-    ];
-  });
-  return copies.length === 0 ? [] : [{ kind: 'directory', path: directory, mode: 0o700 }, ...copies];
-}
+/** Copies the files that may hold an edit. */
+const keepUnknownFiles = ({ outdated }: ComparedPart): Resource[] =>
+  keepCopies(
+    'update-keep',
+    outdated.flatMap(({ what: path, unknownOrigin: digest }) =>
+      digest === undefined ? [] : [discardedBeforeUpdate(path, digest)],
+    ),
+  );
 
 /** An update replaces no program, which is an upgrade's work, and restarts only what must read a changed file. */
 function toUpdate(compared: ComparedPart): DuePart {
@@ -64,7 +54,7 @@ function toUpdate(compared: ComparedPart): DuePart {
   const restarts = outdated.some(({ needsRestart }) => needsRestart);
   const isWritten = (one: Resource): boolean =>
     one.kind === 'binary' && isProgram(one.path) ? outdated.some(({ what }) => what === one.path) : restarts || !interrupts(one);
-  return { ...part, restarts, resources: [...keepCopies(compared), ...part.resources.filter(isWritten)] };
+  return { ...part, restarts, resources: [...keepUnknownFiles(compared), ...part.resources.filter(isWritten)] };
 }
 
 /** Decides which parts an apply writes on an existing cluster. Pure. */
@@ -94,7 +84,7 @@ export function chooseUpdates(site: Site, compared: readonly ComparedPart[], pol
     const due =
       decision === 'chosen'
         ? toUpdate(one)
-        : { ...one.part, resources: [...keepCopies(one), ...one.part.resources], restarts: true };
+        : { ...one.part, resources: [...keepUnknownFiles(one), ...one.part.resources], restarts: true };
     return { compared: one, decision, due };
   });
   const having = (...decisions: readonly Decision[]) =>

@@ -10,6 +10,7 @@ import type { FileResource } from '../../plan/resources/file.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
 import type { ServiceResource } from '../../plan/resources/service.ts';
 import { hostLines } from '../../templates/hosts.ts';
+import { discardedFile, keepCopies, privateDirectory } from '../discarded.ts';
 import { etcdService } from '../planner/etcd.ts';
 import { kubeletHealthProbe } from '../planner/kubelet.ts';
 import { replaceTimeoutSeconds } from '../planner/reconfigure/kubeadm-manifests.ts';
@@ -155,15 +156,13 @@ const dedupe = (resources: readonly Resource[]): Resource[] => [
   ...new Map(resources.map((one) => [JSON.stringify(one), one])).values(),
 ];
 
-/** Where a manually edited file is saved before the repair overwrites or removes it. */
-const editBackupPath = ({ requestedAt }: RepairContext, path: string): string =>
-  `${layout.state}/discarded/${requestedAt}/${path.slice(1).replaceAll('/', '_')}`;
-
 function planHostFix(context: RepairContext, fix: Fix): readonly Resource[] {
   const { site, requestedAt } = context;
-  const directory = { kind: 'directory', path: `${layout.state}/discarded/${requestedAt}`, mode: 0o700 } as const;
   if (fix.kind === 'host') return fix.resources;
-  if (isDuplicateManifest(fix)) return [directory, { kind: 'moved-path', from: fix.path, to: editBackupPath(context, fix.path) }];
+  if (isDuplicateManifest(fix)) {
+    const { directory, copy } = discardedFile(requestedAt, fix.path);
+    return [privateDirectory(directory), { kind: 'moved-path', from: fix.path, to: copy }];
+  }
   if (fix.kind === 'hosts-entry')
     return [
       {
@@ -174,16 +173,5 @@ function planHostFix(context: RepairContext, fix: Fix): readonly Resource[] {
       },
     ];
   if (fix.kind !== 'file' || (fix.reason !== 'edited' && !fix.isCorrupt)) return [];
-  const [from, to] = [fix.file.path, editBackupPath(context, fix.file.path)];
-  return [
-    directory,
-    {
-      kind: 'command',
-      unit: 'repair-keep',
-      argv: ['cp', from, to],
-      done: ['test', '-e', to],
-      timeoutSeconds: 30,
-      undo: 'none-needed',
-    },
-  ];
+  return keepCopies('repair-keep', [discardedFile(requestedAt, fix.file.path)]);
 }

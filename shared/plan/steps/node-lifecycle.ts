@@ -82,6 +82,12 @@ export const removeNode: StepKind = {
   typicalMs: 2_300,
 };
 
+export const keepEdits: StepKind = {
+  title: 'keep-edits',
+  label: { en: 'copy the manually edited files that will be overwritten', zh: '备份即将被重写的手工修改文件' },
+  typicalMs: 300,
+};
+
 export const updateNodeLists: StepKind = {
   title: 'follow',
   label: { en: 'update the host’s lists of cluster nodes', zh: '更新本机的节点列表' },

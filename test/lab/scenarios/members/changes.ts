@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { layout } from '../../../../shared/model/layout.ts';
 import { run } from '../../command.ts';
-import { nodeNetnsPrefix, off, on, vipAddress } from '../../lab.ts';
+import { nodeNetnsPrefix, off, on, onNode, vipAddress } from '../../lab.ts';
 import type { BarqueOptions } from '../barque.ts';
 import { expectSuccess } from '../deploy.ts';
 import { changesBetween, type Footprint, readFullFootprints } from '../footprint.ts';
@@ -38,6 +39,9 @@ export async function removeTwoMasters(membership: Membership, untouched?: Reado
   const { stage, masters: before } = membership;
   const { operator } = membership.cluster();
   const [leaving, masters] = [before.slice(0, 2), before.slice(2)];
+  const [edited = ''] = masters;
+  const edit = `# edited before ${leaving.join(' and ')} left`;
+  await onNode(stage.lab, edited, `echo '${edit}' >> /etc/barque/keepalived/keepalived.conf`);
   await membership.change({
     title: `${before.length} to ${masters.length} masters`,
     masters,
@@ -45,6 +49,9 @@ export async function removeTwoMasters(membership: Membership, untouched?: Reado
     resume: () => operator.startInWorkspace('resume'),
   });
   await membership.writeSpec(masters);
+  await stage.check(`${edited} has a copy of the manual edit that the removal overwrote`, async () => {
+    await onNode(stage.lab, edited, `grep -rx '${edit}' ${layout.state}/discarded`);
+  });
   if (untouched === undefined) return;
   await stage.check('the removed hosts are back in their initial state', async () => {
     assert.deepEqual(changesBetween(untouched, await readFullFootprints(stage, leaving)), []);
