@@ -22,6 +22,10 @@ const failoverMs = 3000;
 export const faultResults = ({ events }: BarqueResult): FaultResult[] =>
   events.flatMap((event) => (event.type === 'fault-measured' ? [event.result] : []));
 
+/** Gives the servers that a drill probes processor time first, until the returned function is called. */
+export const prioritizeProbed = (lab: Stage['lab']): Promise<() => Promise<void>> =>
+  prioritizeControlPlane(lab, ['sshd', 'coredns', 'httpd']);
+
 /** Runs `barque drill`, with a high CPU priority for it and for the servers that it probes. */
 export async function runDrill(
   { lab }: Stage,
@@ -29,7 +33,7 @@ export async function runDrill(
   args: readonly string[] = [],
   options?: BarqueOptions,
 ): Promise<BarqueResult> {
-  const stop = await prioritizeControlPlane(lab, ['sshd', 'coredns', 'httpd']);
+  const stop = await prioritizeProbed(lab);
   return operator.operate(['drill', ...args], { ...options, isHighPriority: true }).ended.finally(stop);
 }
 

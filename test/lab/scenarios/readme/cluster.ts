@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { dump } from 'js-yaml';
 import { defaultVersion } from '../../../../shared/catalog/releases.ts';
 import { inLab, labSpec, onNode, password, signingKeys, sshArgv, up, type LabNode } from '../../lab.ts';
+import { prioritizeProbed } from '../drill/measured.ts';
 import type { Scenario, Stage } from '../stage.ts';
 import { upgradeBundle } from '../upgrade/bundle.ts';
 import { followReadme } from './user.ts';
@@ -32,7 +33,8 @@ export const readmeCluster: Scenario = {
       assert.doesNotMatch(screens.get('status') ?? '', /were not checked/);
       return Promise.resolve();
     });
-    await user.type('barque drill -w prod.barque --yes');
+    const stopPrioritizing = await prioritizeProbed(lab);
+    await user.type('barque drill -w prod.barque --yes').finally(stopPrioritizing);
     const next = await step('a bundle with another runc', () => upgradeBundle(stage, defaultVersion, defaultVersion, 'runc'));
     await user.type(`barque bundle trust ${(await signingKeys(lab, signal)).trusted}`);
     const screen = await user.type(`barque upgrade -w prod.barque -b ${next} --yes`);
