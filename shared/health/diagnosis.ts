@@ -12,8 +12,6 @@ export type Fix =
       readonly file: TrackedFile;
       readonly reason: 'lost' | 'edited' | 'expired';
       readonly isCorrupt?: boolean;
-      /** Of the edited content. */
-      readonly digest?: string | undefined;
     }
   | { readonly kind: 'start' | 'enable'; readonly unit: string }
   /** For a duplicate manifest of a static pod. */

@@ -19,7 +19,7 @@ import type { CertificateEvidence, UnitEvidence } from './evidence.ts';
 // category: whether the cluster `works` now, whether it survives a `reboot`, or routine `upkeep`.
 
 /** `tracked` lists the files and units that a node should have; `inspection` is what the health check read on the node. */
-type DriftInput = Pick<ExaminedNode, 'tracked'> & { readonly inspection: Pick<Inspection, 'baseline' | 'files'> };
+export type DriftInput = Pick<ExaminedNode, 'tracked'> & { readonly inspection: Pick<Inspection, 'baseline' | 'files'> };
 
 /** The baseline entries that a node is compared with. Changes by a run that was killed do not count as drift. */
 export const baselineEntries = ({ tracked, inspection }: DriftInput): Readonly<Record<string, BaselineEntry>> =>
@@ -33,6 +33,16 @@ export function editedFiles(examined: DriftInput): TrackedFile[] {
     return digest !== undefined && state !== undefined && state.size > 0 && state.digest !== digest;
   });
 }
+
+/**
+ * The configuration files that no finished run is known to have left as they are. Besides the edited ones, these are the files that
+ * are older than the baseline or have none, and those that have changed since a killed run began.
+ */
+export const possiblyEditedFiles = ({ tracked, inspection }: DriftInput): Record<'path' | 'digest', string>[] =>
+  tracked.files.flatMap(({ path }) => {
+    const [{ digest, size = 0 } = {}, entry] = [inspection.files.get(path), inspection.baseline?.files[path]];
+    return digest !== undefined && size > 0 && (entry?.digest !== digest || entry.adopted) ? [{ path, digest }] : [];
+  });
 
 /** How many files in the static pod directory are read, to see which pods they define. */
 const maxStrayManifests = 20;
@@ -81,7 +91,7 @@ function editFinding({ inspection }: ExaminedNode, file: TrackedFile, startOf: S
   const { path, consumer = '' } = file;
   const isUnloaded = (inspection.files.get(path)?.changed ?? 0) > (startOf(consumer) ?? Infinity);
   return advice('upkeep', problem('drift.file-edited', { path, ...(isUnloaded && { unloadedBy: consumer }) }), {
-    fix: { kind: 'file', file, reason: 'edited', digest: inspection.files.get(path)?.digest },
+    fix: { kind: 'file', file, reason: 'edited' },
     revertsManualEdit: true,
     ...(isUnloaded && { doubtsReboot: true }),
   });

@@ -8,12 +8,15 @@ import { manifestCommandUnit } from './planner/reconfigure/kubeadm-manifests.ts'
 import type { StepDraft } from './planner/step.ts';
 import { type HostLayout, manifestPath } from '../model/host-layout.ts';
 
-/** An operation that is about to run. */
-export interface PendingOperation extends Pick<Operation<unknown>, 'restarts'> {
+export interface PendingChanges {
   /** The resources that differ on a host, and will be applied. */
   readonly changesOn: (host: string) => readonly Resource[];
   /** Undefined for a host that is not a node, or is unreachable. */
   readonly layoutOn: (host: string) => HostLayout | undefined;
+}
+
+/** An operation that is about to run. */
+export interface PendingOperation extends PendingChanges, Pick<Operation<unknown>, 'restarts'> {
   /** Whether the run is resumed. The earlier attempt may itself have moved files. */
   readonly isResumed: boolean;
   /** Whether it continues a paused upgrade: the manifests that it rewrites then name other images. */
@@ -27,19 +30,17 @@ export interface PendingOperation extends Pick<Operation<unknown>, 'restarts'> {
 /** The maximum number of findings reported as warnings; the cluster status shows all of them. */
 const maxWarnings = 20;
 
-/** The manual edits that an operation's changes would overwrite. */
-export const findOverwrittenEdits = (
-  diagnoses: readonly Diagnosis[],
-  operation: Pick<PendingOperation, 'changesOn' | 'layoutOn'>,
-): Problem[] =>
-  diagnoses.flatMap(({ fix, problem: { host = '' } }) => {
-    const layout = operation.layoutOn(host);
-    if (layout === undefined || fix?.kind !== 'file' || fix.reason !== 'edited') return [];
-    const { path } = fix.file;
-    return operation.changesOn(host).some((resource) => writesFile(layout, resource, path))
-      ? [problem('drift.edit-overwritten', { path }, { host })]
-      : [];
-  });
+export function overwrites({ changesOn, layoutOn }: PendingChanges, host: string, path: string): boolean {
+  const layout = layoutOn(host);
+  return layout !== undefined && changesOn(host).some((resource) => writesFile(layout, resource, path));
+}
+
+const findOverwrittenEdits = (diagnoses: readonly Diagnosis[], changes: PendingChanges): Problem[] =>
+  diagnoses.flatMap(({ fix, problem: { host = '' } }) =>
+    fix?.kind === 'file' && fix.reason === 'edited' && overwrites(changes, host, fix.file.path)
+      ? [problem('drift.edit-overwritten', { path: fix.file.path }, { host })]
+      : [],
+  );
 
 /**
  * Sorts health findings into blockers (`refused`) and warnings. An existing fault blocks an operation only if the operation would

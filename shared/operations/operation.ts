@@ -1,7 +1,6 @@
 import type { z } from 'zod';
 import type { ClusterRecord } from '../cluster/record.ts';
 import type { ClusterState, StateKind } from '../cluster/state.ts';
-import type { Diagnosis } from '../health/diagnosis.ts';
 import type { BundleManifest } from '../model/bundle.ts';
 import type { Language, LocalizedText } from '../model/language.ts';
 import type { Observed } from '../model/observed.ts';
@@ -45,8 +44,6 @@ export interface ObservedCluster extends Omit<Site, 'bundle' | 'scope'> {
   readonly isDeleted?: boolean;
   /** Whether an unfinished operation replaces etcd's data. */
   readonly isRestoring?: boolean;
-  /** What the health check has found. */
-  readonly diagnoses?: readonly Diagnosis[] | undefined;
 }
 
 /**

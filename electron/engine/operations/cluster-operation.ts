@@ -18,7 +18,7 @@ import { needsBundle } from '../../../shared/operations/bundle-fields.ts';
 import { snapshotCleanup } from '../../../shared/operations/planner/snapshot/steps.ts';
 import { backupFirst } from '../../../shared/operations/planner/snapshot/backup-first.ts';
 import { type AnyRequest, type OperationRequest, buildRunName, clusterOperationOf } from '../../../shared/operations/requests.ts';
-import { keepEditsFirst } from '../../../shared/operations/planner/keep-edits.ts';
+import { keepEditsFirst, type KeptEdits } from '../../../shared/operations/planner/keep-edits.ts';
 import { buildPlan } from '../../../shared/operations/planner/plan.ts';
 import type { StepDraft } from '../../../shared/operations/planner/step.ts';
 import { problem, ProblemError, throwAll } from '../../../shared/problems/problem.ts';
@@ -47,7 +47,7 @@ import { loadSpecWithAccess, surveyCluster } from './existing-cluster.ts';
 import { keyFingerprint, readEncryptionKey } from '../cluster/material/encryption-key.ts';
 import { type RecordTransition, refuseUnsafeRecordChange } from './current-record.ts';
 import { checkCluster } from '../cluster/status.ts';
-import { healthWarnings, isAlreadyReported } from './health.ts';
+import { healthWarnings, isAlreadyReported, pendingChanges } from './health.ts';
 import { listDeletionWarnings } from './deletions.ts';
 import { type PrepareContext, type PreparedRun, withSummary } from './prepared-run.ts';
 import { withEndpointHosts } from '../../../shared/spec/endpoint-hosts.ts';
@@ -77,7 +77,7 @@ export async function prepareClusterOperation<Request extends AnyRequest, Planne
   context: PrepareContext,
   signal: AbortSignal,
   issue?: (site: Site, planned: Planned) => Promise<ClusterPki>,
-): Promise<PreparedRun & { readonly intent: Planned }> {
+): Promise<PreparedRun & { readonly intent: Planned; readonly keptEdits: KeptEdits }> {
   const { workspace, connectOptions, stage } = context;
   const { allowedIn = [], titles } = operation;
   const targets = planner.targetNodes?.(request) ?? [];
@@ -126,7 +126,6 @@ export async function prepareClusterOperation<Request extends AnyRequest, Planne
     secretsKey,
     isDeleted: deletedRecord !== undefined,
     isRestoring: listOpenRuns(record).some((run) => changeOf(run) === 'data'),
-    diagnoses: health?.diagnoses,
   };
   if (planner.workspaceBytes) await requireDiskSpace(workspace, planner.workspaceBytes(cluster));
   const resultOf = await runQueries(planner.queries?.(cluster, request) ?? [], fleet, signal);
@@ -179,8 +178,7 @@ export async function prepareClusterOperation<Request extends AnyRequest, Planne
     now: Date.now(),
   });
   throwAll(backup.refused);
-  const unasked = discardsEdits ? [] : healthFindings.map((finding) => finding.problem);
-  const keptEdits = keepEditsFirst(health?.diagnoses ?? [], unasked, intent.steps);
+  const keptEdits = keepEditsFirst(health?.nodes ?? [], pendingChanges({ ...desired, site }), intent.steps);
   const firstSteps = [...backup.steps, ...keptEdits.steps];
   const plan = buildPlan(site, runAfter(firstSteps, intent.steps));
   const warnings = [
@@ -242,7 +240,7 @@ export async function prepareClusterOperation<Request extends AnyRequest, Planne
       ...warnings.map((cause): Finding => ({ check: request.operation, ...warning(cause) })),
     ],
   };
-  return { ...withSummary(deployment, intent.notes?.(Date.now()) ?? []), intent: planned, start: 'if-confirmed' };
+  return { ...withSummary(deployment, intent.notes?.(Date.now()) ?? []), intent: planned, keptEdits, start: 'if-confirmed' };
 }
 
 async function listJoiningNodes(workspace: PrepareContext['workspace']): Promise<NodeIdentity[]> {

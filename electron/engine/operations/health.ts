@@ -2,7 +2,7 @@ import { type ClusterRecord, withOperations } from '../../../shared/cluster/reco
 import { baselineEntries } from '../../../shared/health/drift.ts';
 import { outdatedFindings } from '../../../shared/health/outdated/findings.ts';
 import type { Part } from '../../../shared/health/outdated/part.ts';
-import { healthPreflight, type PendingOperation } from '../../../shared/operations/health-preflight.ts';
+import { healthPreflight, type PendingChanges, type PendingOperation } from '../../../shared/operations/health-preflight.ts';
 import { waitingFor } from '../../../shared/operations/run/waiting.ts';
 import { type Finding, warning } from '../../../shared/preflight/check.ts';
 import { type Problem, problem, ProblemError, throwAll } from '../../../shared/problems/problem.ts';
@@ -21,18 +21,23 @@ import { deferContainerdValues } from '../../../shared/spec/free-form.ts';
 export const toHealthWarnings = (problems: readonly Problem[]): Finding[] =>
   problems.map((cause) => ({ check: 'health', ...warning(cause) }));
 
+export type ComparedPlan = Pick<Deployment, 'plan' | 'diffs' | 'site'>;
+
+export const pendingChanges = ({ plan, diffs, site }: ComparedPlan): PendingChanges => ({
+  changesOn: (host) =>
+    plan.steps
+      .flatMap((step) => (step.host === host && diffs.get(step.id)) || [])
+      .flatMap(({ state, resource }) => (state === 'unsatisfied' ? [resource] : [])),
+  layoutOn: (host) => site.nodes.find(({ name }) => name === host)?.layout,
+});
+
 /** The health warnings for a plan. @throws {ProblemError} the findings that the plan would turn into an outage or data loss */
 export function healthWarnings(
   health: ClusterCheckResult['health'],
-  { plan, diffs, site }: Pick<Deployment, 'plan' | 'diffs' | 'site'>,
-  pendingOperation: Omit<PendingOperation, 'changesOn' | 'layoutOn'>,
+  compared: ComparedPlan,
+  pendingOperation: Omit<PendingOperation, keyof PendingChanges>,
 ): Finding[] {
-  const changesOn = (host: string) =>
-    plan.steps
-      .flatMap((step) => (step.host === host && diffs.get(step.id)) || [])
-      .flatMap(({ state, resource }) => (state === 'unsatisfied' ? [resource] : []));
-  const layoutOn = (host: string) => site.nodes.find(({ name }) => name === host)?.layout;
-  const { refused, warnings } = healthPreflight(health?.diagnoses ?? [], { ...pendingOperation, changesOn, layoutOn });
+  const { refused, warnings } = healthPreflight(health?.diagnoses ?? [], { ...pendingOperation, ...pendingChanges(compared) });
   throwAll(refused);
   return toHealthWarnings(warnings);
 }

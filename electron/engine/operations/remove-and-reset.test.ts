@@ -1,10 +1,12 @@
+import { hash } from 'node:crypto';
 import { afterEach, describe, expect, it } from 'vitest';
+import { type Baseline, baseline } from '../../../shared/health/baseline.ts';
 import { layout } from '../../../shared/model/layout.ts';
 import { formatBackupName } from '../../../shared/cluster/backups/backup.ts';
 import { type Problem, ProblemError } from '../../../shared/problems/problem.ts';
 import { wasDeployed } from '../workspace/journal/was-deployed.ts';
 import { latestRequest } from '../workspace/journal/run-request.ts';
-import { kubectl, readClusterView } from '../simulator/cluster-view.fixture.ts';
+import { kubectl, readClusterView, readDiscarded } from '../simulator/cluster-view.fixture.ts';
 import { startPractice, type Practice } from '../simulator/practice.fixture.ts';
 import { savedCluster } from '../simulator/saved-cluster.fixture.ts';
 import { readRecord } from '../workspace/record.ts';
@@ -265,7 +267,28 @@ describe('replacing a master', () => {
     expect(await practice.deploy({ spec: without('master-3') })).toMatchObject({ result: { outcome: 'success' }, changes: 0 });
   });
 
-  it('a reset of the old host keeps a manual edit on another master', async () => {
+  it.each([
+    ['the node has no baseline', () => ''],
+    ['the edit is older than the baseline', (before, entry) => ({ ...before, files: { ...before.files, ...entry } })],
+    ['the edit follows a killed run', (before) => ({ ...before, pending: {} })],
+  ] satisfies [string, (before: Baseline, entry: Baseline['files']) => unknown][])(
+    'a removal copies an edit that status cannot tell, because %s',
+    async (_, change) => {
+      ({ practice } = await savedCluster(3, 1));
+      const [host, path] = [practice.onHost('master-1'), '/etc/barque/keepalived/keepalived.conf'];
+      const edited = `${host.readFile(path)}# edited by hand\n`;
+      host.writeFile(path, edited);
+      const entry = { digest: `sha256:${hash('sha256', edited)}`, mode: 0o600, adopted: true } as const;
+      const before = baseline.parse(JSON.parse(host.readFile(layout.baseline) ?? ''));
+      host.writeFile(layout.baseline, JSON.stringify(change(before, { [path]: entry })));
+      expect(await practice.operate(removal('master-3'))).toMatchObject({ outcome: 'success' });
+      expect(host.readFile(path)).not.toContain('edited by hand');
+      expect(readDiscarded(practice, 'master-1')).toContain(edited);
+      expect(readDiscarded(practice, 'master-2')).toEqual([]);
+    },
+  );
+
+  it('a reset of the old host copies a manual edit on another master', async () => {
     ({ practice } = await savedCluster(3, 1));
     practice.onHost('master-3').cutPower();
     await practice.operate({ ...removal('master-3'), gone: true });
@@ -274,8 +297,8 @@ describe('replacing a master', () => {
     practice.onHost('master-1').writeFile('/etc/barque/keepalived/keepalived.conf', edited);
     const reset = await practice.operate({ operation: 'reset', nodes: ['master-3'] }, { spec: practice.spec });
     expect(reset).toMatchObject({ outcome: 'success' });
-    expect(keepalivedConfigOn('master-1')).toBe(edited);
-    expect((await readRecord(practice.workspace.dir))?.gone).toEqual([addressOf('master-3')]);
+    expect(keepalivedConfigOn('master-1')).not.toContain(`${addressOf('master-3')} `);
+    expect(readDiscarded(practice, 'master-1')).toEqual([edited]);
   });
 
   it("keeps the node's name in the spec if that entry now points to another host", async () => {

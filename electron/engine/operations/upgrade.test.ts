@@ -7,6 +7,7 @@ import type { RunEvent } from '../../../shared/operations/run/event.ts';
 import { withVersion } from '../../../shared/operations/upgrade/control-plane.ts';
 import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
 import { queryClusterStatus } from '../cluster/status.ts';
+import { readDiscarded } from '../simulator/cluster-view.fixture.ts';
 import { makePracticeBundle } from '../simulator/practice-bundle.ts';
 import type { OperateOptions, Practice } from '../simulator/practice.fixture.ts';
 import { savedCluster } from '../simulator/saved-cluster.fixture.ts';
@@ -233,11 +234,13 @@ it('upgrades a static pod whose manifest has the new image in a comment', async 
   ({ practice, spec } = await savedCluster(3, 1));
   const [host, path] = [practice.onHost('master-2'), `${layout.staticPods}/kube-scheduler.yaml`];
   const line = 'image: registry.k8s.io/kube-scheduler:v1.35.12';
-  host.writeFile(path, `${host.readFile(path)}# ${line}\n`);
+  const edited = `${host.readFile(path)}# ${line}\n`;
+  host.writeFile(path, edited);
   const request = { operation: 'upgrade', bundle: await buildBundle('1.35.12'), accepted: [] } satisfies AnyRequest;
   expect(await collectProblemCodes(practice.operate(request, { spec }))).toEqual(['drift.edit-overwritten']);
   expect(await practice.operate({ ...request, discardEdits: true }, { spec })).toMatchObject(success);
   expect(host.readFile(path)?.match(/(# )?image: .*/g)).toEqual([line]);
+  expect(readDiscarded(practice, 'master-2')).toEqual([edited]);
 });
 
 it('sees no unfinished upgrade in an image that is commented out', async () => {

@@ -84,3 +84,12 @@ export async function listRunningComponents(practice: Practice): Promise<string[
   });
   return (await Promise.all(all)).flat();
 }
+
+/** The content of each copy that a host keeps of an overwritten file. */
+export const readDiscarded = (practice: Practice, host: string) =>
+  practice
+    .onHost(host)
+    .listDiskContents()
+    .map((line) => line.split(' ')[0] ?? '')
+    .filter((path) => path.includes('/discarded/'))
+    .flatMap((path) => practice.onHost(host).readFile(path) ?? []);

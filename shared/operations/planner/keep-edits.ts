@@ -1,8 +1,12 @@
-import type { Diagnosis } from '../../health/diagnosis.ts';
+import { type DriftInput, possiblyEditedFiles } from '../../health/drift.ts';
+import type { SiteNode } from '../../cluster/site.ts';
 import { clean, keepEdits } from '../../plan/steps/node-lifecycle.ts';
 import { type Problem, problem } from '../../problems/problem.ts';
 import { discardedBeforeUpdate, keepCopies } from '../discarded.ts';
+import { overwrites, type PendingChanges } from '../health-preflight.ts';
 import type { StepDraft } from './step.ts';
+
+export type NodeFiles = DriftInput & { readonly node: SiteNode };
 
 export interface KeptEdits {
   /** They run before the operation's own steps. */
@@ -11,32 +15,25 @@ export interface KeptEdits {
   readonly withCopy: (warning: Problem) => Problem;
 }
 
-/**
- * A manual edit must not hold up the removal of a lost master, or a restore. So such operations copy the edited files first.
- * @param warnings of the health preflight; they name the edits that `steps` overwrite
- */
-export function keepEditsFirst(
-  diagnoses: readonly Diagnosis[],
-  warnings: readonly Problem[],
-  steps: readonly StepDraft[],
-): KeptEdits {
-  const isAbout = ({ code, host, params }: Problem, edit: { readonly host: string; readonly path: string }): boolean =>
-    code === 'drift.edit-overwritten' && host === edit.host && params['path'] === edit.path;
-  // cleaning a host would delete the copies too
-  const remaining = steps.filter(({ node }) => !steps.some((one) => one.kind === clean && one.node.name === node.name));
-  const edits = diagnoses
-    .flatMap(({ fix, problem: { host = '' } }) =>
-      fix?.kind === 'file' && fix.digest !== undefined ? [{ host, ...discardedBeforeUpdate(fix.file.path, fix.digest) }] : [],
-    )
-    .filter((edit) => remaining.some(({ node }) => node.name === edit.host) && warnings.some((one) => isAbout(one, edit)));
+/** Copies each file that `steps` overwrite and that may hold a manual edit, so that no operation loses one. */
+export function keepEditsFirst(examined: readonly NodeFiles[], changes: PendingChanges, steps: readonly StepDraft[]): KeptEdits {
+  const kept = examined.flatMap((one) => {
+    const { name: host } = one.node;
+    const own = steps.filter(({ node }) => node.name === host);
+    const [first] = own;
+    // cleaning a host would delete the copies too
+    if (first === undefined || own.some(({ kind }) => kind === clean)) return [];
+    const files = possiblyEditedFiles(one)
+      .filter(({ path }) => overwrites(changes, host, path))
+      .map(({ path, digest }) => discardedBeforeUpdate(path, digest));
+    return files.length > 0 ? [{ node: first.node, phase: first.phase, files }] : [];
+  });
   return {
-    steps: [...Map.groupBy(edits, ({ host }) => host)].flatMap(([host, files]) => {
-      const first = remaining.find(({ node }) => node.name === host);
-      return first ? [{ phase: first.phase, kind: keepEdits, node: first.node, resources: keepCopies('keep-edit', files) }] : [];
-    }),
+    steps: kept.map(({ node, phase, files }) => ({ phase, kind: keepEdits, node, resources: keepCopies('keep-edit', files) })),
     withCopy: (warning) => {
-      const edit = edits.find((one) => isAbout(warning, one));
-      return edit ? problem('drift.edit-overwritten', { path: edit.path, copy: edit.copy }, { host: edit.host }) : warning;
+      const { code, host, params } = warning;
+      const file = kept.find(({ node }) => node.name === host)?.files.find(({ path }) => path === params['path']);
+      return code === 'drift.edit-overwritten' && file ? problem(code, { path: file.path, copy: file.copy }, { host }) : warning;
     },
   };
 }

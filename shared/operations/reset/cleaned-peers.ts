@@ -2,7 +2,6 @@ import { unreachableEndpointHosts } from '../../cluster/endpoint-hosts.ts';
 import type { SiteNode } from '../../cluster/site.ts';
 import { stepId } from '../../plan/step-draft.ts';
 import { clean } from '../../plan/steps/node-lifecycle.ts';
-import { findOverwrittenEdits } from '../health-preflight.ts';
 import type { ObservedCluster } from '../operation.ts';
 import type { StepDraft } from '../planner/step.ts';
 import { remainingSite, updateRemainingNodes } from '../remaining-nodes.ts';
@@ -15,7 +14,7 @@ const isSettled = (cluster: ObservedCluster): boolean =>
 
 /**
  * A master that was removed while it was off stays a VRRP peer, because it may return. Once it is cleaned, the other hosts and
- * the record drop it together. Undefined if there is none, or if they cannot or would lose a manual edit: then both keep it.
+ * the record drop it together. Undefined if there is none, or if they cannot: then both keep it.
  */
 export function dropCleanedPeers(
   cluster: ObservedCluster,
@@ -27,10 +26,5 @@ export function dropCleanedPeers(
   const site = remainingSite(cluster, ({ name }) => !cleaned.some((node) => node.name === name));
   const cleanings = cleaned.map((node) => stepId(clean, node));
   if (site === undefined) return undefined;
-  const steps = updateRemainingNodes({ ...site, removedHostAddresses: lostAddresses }, true, cleanings);
-  const lostEdits = findOverwrittenEdits(cluster.diagnoses ?? [], {
-    changesOn: (host) => steps.flatMap(({ node, resources }) => (node.name === host ? resources : [])),
-    layoutOn: (host) => site.nodes.find(({ name }) => name === host)?.layout,
-  });
-  return lostEdits.length === 0 ? { lostAddresses, steps } : undefined;
+  return { lostAddresses, steps: updateRemainingNodes({ ...site, removedHostAddresses: lostAddresses }, true, cleanings) };
 }

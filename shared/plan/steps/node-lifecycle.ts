@@ -84,7 +84,7 @@ export const removeNode: StepKind = {
 
 export const keepEdits: StepKind = {
   title: 'keep-edits',
-  label: { en: 'copy the manually edited files that will be overwritten', zh: '备份即将被重写的手工修改文件' },
+  label: { en: 'copy the files that may hold manual edits', zh: '备份可能含有手工修改的文件' },
   typicalMs: 300,
 };
 

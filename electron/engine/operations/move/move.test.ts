@@ -536,6 +536,21 @@ it('finds nodes by plain addresses, keeps manual edits and webhooks, and lists t
   expect(JSON.parse(output)).toEqual(webhooks);
 });
 
+it('stops at an edit in one of Barque’s files, and copies the file when the edit is discarded', async () => {
+  await start();
+  const [host, path] = [practice.onHost('master-2'), '/etc/barque/keepalived/keepalived.conf'];
+  const edited = `${host.readFile(path)}# edited by hand\n`;
+  host.writeFile(path, edited);
+  await relocate();
+  expect(await refusals(move())).toEqual(['drift.edit-overwritten']);
+  const copies: unknown[] = [];
+  const onPlanned: OperateOptions['onPlanned'] = ({ warnings }) =>
+    void copies.push(...warnings.flatMap(({ problem }) => problem.params['copy'] ?? []));
+  expect(await move({ prefixes, discardEdits: true }, { onPlanned })).toMatchObject(success);
+  expect(host.readFile(path)).not.toContain('edited by hand');
+  expect(copies.map((copy) => host.readFile(String(copy)))).toEqual([edited]);
+});
+
 it('recognises hosts by their keys when they have swapped their SSH addresses', async () => {
   await start({ transport: 'SSH' });
   const before = await readClusterView(practice, 'master-2');

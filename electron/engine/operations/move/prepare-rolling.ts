@@ -29,7 +29,8 @@ import { listLeftOutdated } from '../health.ts';
 import type { Prepare, PrepareContext, PreparedRun } from '../prepared-run.ts';
 import { refuseWrongClock } from '../renew/renew.ts';
 import { expectMovedKeys, explainHostKey, moveHostKeys } from './host-keys.ts';
-import { findOverwrittenEdits, readMovableRecord } from './prepare.ts';
+import { findOverwrittenEdits, readTrackedFiles } from './edits.ts';
+import { readMovableRecord } from './prepare.ts';
 import { searchOldAddresses } from './search.ts';
 import { saveMovedSpec, updateExports } from './workspace.ts';
 
@@ -62,7 +63,7 @@ async function prepareRolling<Request extends RollingRequest>(
     const outdated = leaves.filter((leaf) => !isIssued(storedPki, leaf));
     return (pki = await reissueLeafCertificates(storedPki, site.spec, outdated, new Date(), signal));
   };
-  const { intent, deployment, ...prepared } = await prepareClusterOperation(
+  const { intent, deployment, keptEdits, ...prepared } = await prepareClusterOperation(
     operation,
     planner,
     request,
@@ -73,7 +74,7 @@ async function prepareRolling<Request extends RollingRequest>(
   const { site, followUps } = intent;
   const { fleet, plan, recordTransition } = deployment;
   if ('endpoint' in request && !hasBegun) await refuseUsedVip(site, fleet, signal);
-  const edits = await findOverwrittenEdits({ ...deployment, site }, stored, signal);
+  const edits = findOverwrittenEdits({ ...deployment, site }, await readTrackedFiles(site, fleet, stored, signal));
   if (!request.discardEdits && !hasBegun) throwAll(edits);
 
   const { address } = site.spec.endpoint;
@@ -97,7 +98,7 @@ async function prepareRolling<Request extends RollingRequest>(
               ['drift.edit-overwritten', 'health.move-unfinished'].includes(code)
             ),
         ),
-        ...edits.map((cause) => ({ check: request.operation, ...warning(cause) })),
+        ...edits.map((cause) => ({ check: request.operation, ...warning(keptEdits.withCopy(cause)) })),
       ],
       recordTransition: {
         stored,

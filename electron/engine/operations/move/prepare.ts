@@ -2,16 +2,13 @@ import { parseBackupTime } from '../../../../shared/cluster/backups/backup.ts';
 import { type ClusterRecord, identityOf, isDeployed } from '../../../../shared/cluster/record.ts';
 import { withCurrentIpv6 } from '../../../../shared/cluster/dual-stack.ts';
 import { isLeftBehind } from '../../../../shared/cluster/left-behind.ts';
-import { resolveNamedNode, assembleSite, excludeNodes, type Site } from '../../../../shared/cluster/site.ts';
+import { resolveNamedNode, assembleSite, excludeNodes } from '../../../../shared/cluster/site.ts';
 import { deriveClusterState, withoutControlPlanes } from '../../../../shared/cluster/state.ts';
 import { isWorking } from '../../../../shared/cluster/status.ts';
-import { editedFiles } from '../../../../shared/health/drift.ts';
-import { listTrackedResources } from '../../../../shared/health/tracked.ts';
 import type { Observed } from '../../../../shared/model/observed.ts';
 import { moveOperation } from '../../../../shared/operations/move/definition.ts';
 import { withCaExtension, withCaFiles } from '../../../../shared/operations/move/extend-cas.ts';
 import { listMovedLeaves, listMovingNodes, move } from '../../../../shared/operations/move/move.ts';
-import { listEditedInPlace } from '../../../../shared/operations/move/node-files.ts';
 import { findOldAddresses, listOldSettings } from '../../../../shared/operations/move/old-addresses.ts';
 import type { MoveRequest } from '../../../../shared/operations/move/request.ts';
 import {
@@ -23,25 +20,27 @@ import {
   withTargets,
 } from '../../../../shared/operations/move/targets.ts';
 import { refusalInState } from '../../../../shared/operations/operation.ts';
+import { keepEditsFirst } from '../../../../shared/operations/planner/keep-edits.ts';
 import { buildPlan } from '../../../../shared/operations/planner/plan.ts';
+import { runAfter } from '../../../../shared/operations/planner/run-after.ts';
 import { changeSummary } from '../../../../shared/operations/summary.ts';
 import { warning } from '../../../../shared/preflight/check.ts';
 import { problem, type Problem, ProblemError, throwAll } from '../../../../shared/problems/problem.ts';
 import type { ClusterSpec } from '../../../../shared/spec/cluster-spec.ts';
 import { noBundle } from '../../bundle/no-bundle.ts';
-import { parseTrackedFiles, trackedFileRequests } from '../../cluster/examine/tracked-files.ts';
 import { loadClusterPki, saveClusterPki } from '../../cluster/material/cluster-material.ts';
 import { liveInitialCluster } from '../../cluster/material/deferred-values.ts';
 import { ensureNodeSshKeys } from '../../cluster/material/node-trust.ts';
 import { observeForPreflight } from '../../cluster/observe.ts';
 import { queryClusterStatus } from '../../cluster/status.ts';
-import { concurrently } from '../../util/concurrently.ts';
 import { deleteCaChange } from '../../workspace/ca-change.ts';
 import { readRecord } from '../../workspace/record.ts';
 import { deleteRenewal } from '../../workspace/renewal-record.ts';
 import type { Workspace } from '../../workspace/workspace.ts';
 import { runQueries } from '../cluster-operation.ts';
 import { refuseStaleRecord } from '../current-record.ts';
+import { pendingChanges } from '../health.ts';
+import { findOverwrittenEdits, readTrackedFiles } from './edits.ts';
 import { createContextFactory, type Deployment, diffPlan, listChangingSteps } from '../deployment.ts';
 import { loadSpecWithAccess, pickMasterToQuery } from '../existing-cluster.ts';
 import { writeCurrentReport } from '../handover.ts';
@@ -130,7 +129,7 @@ export const prepareMove: Prepare<MoveRequest> = async (request, context, signal
   const moved = excludeNodes(site, (node) => !isCatchUp && isLeftBehind(atFirstStep, node));
   // a skipped node may have missed an extension
   const steps = isCatchUp ? withCaFiles(site, planned.steps) : planned.steps;
-  const plan = buildPlan(site, caExtension ? withCaExtension(moved, steps, leaves, request.requestedAt) : steps);
+  const ownSteps = caExtension ? withCaExtension(moved, steps, leaves, request.requestedAt) : steps;
   const caNotices = caExtension ? [problem('move.extends-cas', {})] : [];
   const deferred = { ...pki, secrets: { ...pki.secrets, ...sshKeys?.secrets } };
   const contextOf = createContextFactory({ fleet, bundle: noBundle }, uid, {
@@ -139,15 +138,20 @@ export const prepareMove: Prepare<MoveRequest> = async (request, context, signal
   });
 
   stage('compare');
-  const diffs = await diffPlan(plan, contextOf, signal);
-  const edits = await findOverwrittenEdits({ site, fleet, plan, diffs }, record, signal);
+  const ownPlan = buildPlan(site, ownSteps);
+  const compared = { site, plan: ownPlan, diffs: await diffPlan(ownPlan, contextOf, signal) };
+  const examined = await readTrackedFiles(site, fleet, record, signal);
+  const edits = findOverwrittenEdits(compared, examined);
   if (!request.discardEdits && !hasBegun) throwAll(edits);
+  const keptEdits = keepEditsFirst(examined, pendingChanges(compared), ownSteps);
+  const plan = buildPlan(site, runAfter(keptEdits.steps, ownSteps));
+  const diffs = new Map([...(await diffPlan(buildPlan(site, keptEdits.steps), contextOf, signal)), ...compared.diffs]);
   const old = findOldAddresses(site, request);
   const settings = old ? listOldSettings(spec, old) : [];
   const warnings = [
     ...planned.warnings,
     ...caNotices,
-    ...edits,
+    ...edits.map(keptEdits.withCopy),
     ...(settings.length > 0 ? [problem('move.old-settings', { settings })] : []),
   ];
 
@@ -245,28 +249,4 @@ function checkClusterState(
     return !hasStarted && observed.hosts.some(({ etcd }) => etcd?.hasLeader) ? [problem('move.still-running', {})] : [];
   const state = deriveClusterState(uid, record, observed);
   return isWorking(state) ? [] : [refusalInState(request.operation, moveOperation.titles, state.kind)];
-}
-
-/** The manual edits in files that the plan writes from their templates. */
-export async function findOverwrittenEdits(
-  { site, fleet, plan, diffs }: Pick<Deployment, 'fleet' | 'plan' | 'diffs'> & { readonly site: Site },
-  record: ClusterRecord,
-  signal: AbortSignal,
-): Promise<Problem[]> {
-  const written = new Set(
-    plan.steps.flatMap(({ id, host }) =>
-      (diffs.get(id) ?? []).flatMap(({ state, resource }) =>
-        state === 'unsatisfied' && resource.kind === 'file' ? [`${host} ${resource.path}`] : [],
-      ),
-    ),
-  );
-  const found = await concurrently(site.nodes, 64, async (node) => {
-    const tracked = listTrackedResources(record, node);
-    const answers = await fleet.nodes.get(node.name)?.request(trackedFileRequests(tracked.files), signal);
-    const kept = listEditedInPlace(site.spec, node);
-    return (answers ? editedFiles({ tracked, inspection: parseTrackedFiles(tracked.files, answers) }) : [])
-      .filter(({ path }) => written.has(`${node.name} ${path}`) && !kept.includes(path))
-      .map(({ path }) => problem('drift.edit-overwritten', { path }, { host: node.name }));
-  });
-  return found.flat();
 }

@@ -334,3 +334,17 @@ it('a move warns about a fault of the moving node that its address does not expl
   await move({ list: 'worker-2 10.90.0.122' }, { onPlanned });
   expect(codes).toEqual(['health.swap']);
 });
+
+it('stops at an edit in one of Barque’s files, and copies the file when the edit is discarded', async () => {
+  await start();
+  const [host, path] = [practice.onHost('master-2'), '/etc/barque/keepalived/keepalived.conf'];
+  const edited = `${host.readFile(path)}# edited by hand\n`;
+  host.writeFile(path, edited);
+  expect(await refusals(move({ vip: newVip }))).toEqual(['drift.edit-overwritten']);
+  const copies: unknown[] = [];
+  const onPlanned: OperateOptions['onPlanned'] = ({ warnings }) =>
+    void copies.push(...warnings.flatMap(({ problem }) => problem.params['copy'] ?? []));
+  expect(await move({ vip: newVip, discardEdits: true }, { onPlanned })).toMatchObject({ outcome: 'success' });
+  expect(host.readFile(path)).not.toContain('edited by hand');
+  expect(copies.map((copy) => host.readFile(String(copy)))).toEqual([edited]);
+});
