@@ -98,7 +98,7 @@ async function checkNoOldAddress(
     check(what, async () => {
       await until(what, 60, async () => (assert.deepEqual(await find(), allowed), true), signal, 3000);
     });
-  const history = ['before', 'commands', 'backups'].map((name) => `--exclude-dir=${name}`).join(' ');
+  const history = ['before', 'commands', 'backups', 'discarded'].map((name) => `--exclude-dir=${name}`).join(' ');
   // containerd copies /etc/hosts for each sandbox, but containers get the kubelet's copy
   const withoutUnusedCopies = `while read -r path; do [ "\${path##*/sandboxes/}" != "$path" ] && ! grep -qsF "$path" ${containerBundles(layout)}/*/config.json || echo "$path"; done`;
   const grep = `grep -rIlFs -D skip ${history} ${oldAddress} /etc /root/.kube /opt/barque /run/flannel /var/lib/barque /var/lib/kubelet | ${withoutUnusedCopies}; :`;
@@ -127,9 +127,21 @@ async function moveInUse(stage: Stage, deployed: Cluster): Promise<void> {
   const { operator } = deployed;
   const { site, checkSameCluster } = await deploySiteWorkloads(stage, deployed);
   await site.kubectl('create', 'configmap', 'nfs', `--from-literal=server=${oldAddress}200`);
+  const [edited, edit] = ['/etc/barque/keepalived/keepalived.conf', '# edited before the move'];
+  await onNode(stage.lab, 'm2', `echo '${edit}' >> ${edited}`);
   await step('barque shutdown', () => expectSuccess(operator.operate(['shutdown']).ended));
   const cluster = await relocate(stage, deployed);
-  const ended = await runMove(stage, cluster, toNewNetwork);
+  await check('an edit that the move would overwrite stops it', async () => {
+    const { problems } = await operator.operate(toNewNetwork).ended;
+    assert.deepEqual(
+      problems.map(({ code, host, params }) => [code, host, params['path']]),
+      [['drift.edit-overwritten', 'm2', edited]],
+    );
+  });
+  const ended = await runMove(stage, cluster, [...toNewNetwork, '--discard-edits']);
+  await check('m2 has a copy of the discarded edit', async () => {
+    await onNode(stage.lab, 'm2', `grep -rx '${edit}' ${layout.state}/discarded && ! grep -x '${edit}' ${edited}`);
+  });
   await check('the site’s object with an old address is listed', async () => {
     assert.match(JSON.stringify(ended.events.at(-1)), /move\.old-objects/);
     assert.equal(
