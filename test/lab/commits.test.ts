@@ -29,7 +29,11 @@ test('a base that only records results stands for the commit that they tested', 
 test('a release keeps its passes when a test or a document is mended, and loses them when the product is', async () => {
   const { cwd, change, commit } = await newRepository();
   await commit('shared/code.ts');
-  const commits = [await commit('package-lock.json'), await commit('test/lab/scenarios/smoke.ts', 'README.md', 'docs/bundle.md')];
+  const commits = [
+    await commit('package-lock.json'),
+    await commit('test/lab/scenarios/smoke.ts', 'README.md', 'docs/bundle.md'),
+    await commit('shared/health/code.test.ts', 'electron/engine/code.fixture.ts'),
+  ];
   expect(commitsOfThisProduct(cwd).toSorted()).toEqual(commits.toSorted());
 
   await change('shared/code.ts');

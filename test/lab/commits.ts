@@ -16,7 +16,7 @@ const recorded = [
 ];
 const allBut = (paths: readonly string[]): string[] => ['--', ':/', ...paths.map((path) => `:(top,exclude)${path}`)];
 const allButRecords = allBut(recorded);
-const product = allBut(['test', 'docs', 'README*.md', 'CHANGELOG.md', 'CONTRIBUTING.md']);
+const product = allBut(['test', '*.test.ts', '*.fixture.ts', 'docs', 'README*.md', 'CHANGELOG.md', 'CONTRIBUTING.md']);
 
 const git = (cwd: string, ...args: string[]): string =>
   execFileSync('git', args, { cwd, encoding: 'utf8', stdio: 'pipe' }).trim();
