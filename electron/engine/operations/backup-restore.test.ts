@@ -1,6 +1,7 @@
 import { readdir, readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, describe, expect, test, vi } from 'vitest';
+import { balancers } from '../../../shared/components/endpoint/keepalived/balancers.ts';
 import { layout } from '../../../shared/model/layout.ts';
 import type { OperationRequest } from '../../../shared/operations/requests.ts';
 import type { RunEvent } from '../../../shared/operations/run/event.ts';
@@ -8,8 +9,8 @@ import type { Deployment } from './deployment.ts';
 import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
 import { listBackups } from '../workspace/backups/backups.ts';
 import { queryClusterStatus } from '../cluster/status.ts';
-import { createSentinel, kubectl, readClusterView } from '../simulator/cluster-view.fixture.ts';
-import type { Practice } from '../simulator/practice.fixture.ts';
+import { createSentinel, kubectl, readClusterView, readDiscarded } from '../simulator/cluster-view.fixture.ts';
+import { type Practice, startPractice } from '../simulator/practice.fixture.ts';
 import { savedCluster } from '../simulator/saved-cluster.fixture.ts';
 
 const name = '20260131-093005';
@@ -190,6 +191,22 @@ test('a restore is refused while the members use another data directory, and wor
   await moveData('/data/etcd', '/var/lib/etcd');
   expect(await practice.operate(request, { spec })).toMatchObject({ outcome: 'success', problems: [] });
   expect(await hasSentinel()).toBe(true);
+});
+
+test('a restore without one master copies the edited load balancer configuration that it overwrites', async () => {
+  practice = await startPractice(3, 0, 1000);
+  const spec = { ...practice.spec, endpoint: { ...practice.spec.endpoint, balancer: 'haproxy' } } as ClusterSpec;
+  const success = { outcome: 'success', problems: [] };
+  expect((await practice.deploy({ spec })).result).toMatchObject(success);
+  expect(await practice.operate({ operation: 'back-up', name }, { spec })).toMatchObject(success);
+  const [host, [, path]] = [practice.onHost('master-1'), balancers.haproxy.paths];
+  const edited = `${host.readFile(path)}# edited by hand\n`;
+  host.writeFile(path, edited);
+  practice.onHost('master-3').cutPower();
+  const restore = { operation: 'restore', backup: name, requestedAt: '20260201-000000', cluster: spec.name } as const;
+  expect(await practice.operate(restore, { spec })).toMatchObject(success);
+  expect(host.readFile(path)).not.toContain('edited by hand');
+  expect(masters.slice(0, 2).map((master) => readDiscarded(practice, master))).toEqual([[edited], []]);
 });
 
 test('re-registers a node that joined after the backup when that backup is restored', async () => {

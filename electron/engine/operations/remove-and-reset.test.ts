@@ -288,6 +288,16 @@ describe('replacing a master', () => {
     },
   );
 
+  it('a removal copies an edit that does not parse', async () => {
+    ({ practice } = await savedCluster(3, 1));
+    // as Notepad saves "Unicode"
+    const edited = Buffer.from(`${keepalivedConfigOn('master-1')}# edited by hand\n`, 'utf16le').toString();
+    practice.onHost('master-1').writeFile('/etc/barque/keepalived/keepalived.conf', edited);
+    expect(await practice.operate(removal('master-3'))).toMatchObject({ outcome: 'success' });
+    expect(keepalivedConfigOn('master-1')).not.toContain('\0');
+    expect(readDiscarded(practice, 'master-1')).toEqual([edited]);
+  });
+
   it('a reset of the old host copies a manual edit on another master', async () => {
     ({ practice } = await savedCluster(3, 1));
     practice.onHost('master-3').cutPower();
