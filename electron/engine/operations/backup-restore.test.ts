@@ -199,7 +199,7 @@ test('a restore without one master copies the edited load balancer configuration
   const success = { outcome: 'success', problems: [] };
   expect((await practice.deploy({ spec })).result).toMatchObject(success);
   expect(await practice.operate({ operation: 'back-up', name }, { spec })).toMatchObject(success);
-  const [host, [, path]] = [practice.onHost('master-1'), balancers.haproxy.paths];
+  const [host, [, path = '']] = [practice.onHost('master-1'), balancers.haproxy.paths];
   const edited = `${host.readFile(path)}# edited by hand\n`;
   host.writeFile(path, edited);
   practice.onHost('master-3').cutPower();
