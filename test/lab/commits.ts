@@ -16,7 +16,9 @@ const recorded = [
 ];
 const allBut = (paths: readonly string[]): string[] => ['--', ':/', ...paths.map((path) => `:(top,exclude)${path}`)];
 const allButRecords = allBut(recorded);
-const product = allBut(['test', '*.test.ts', '*.fixture.ts', 'docs', 'README*.md', 'CHANGELOG.md', 'CONTRIBUTING.md']);
+/** Git patterns for the tests that lie beside the product's code. */
+export const testFiles: readonly string[] = ['*.test.ts', '*.test.tsx', '*.fixture.ts', '*/golden/*'];
+const product = allBut(['test', ...testFiles, 'docs', 'README*.md', 'CHANGELOG.md', 'CONTRIBUTING.md']);
 
 const git = (cwd: string, ...args: string[]): string =>
   execFileSync('git', args, { cwd, encoding: 'utf8', stdio: 'pipe' }).trim();

@@ -1,6 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import type { Result } from './result.ts';
 import { wholeName } from './round.ts';
+import { testFiles } from './commits.ts';
 
 const engine = (...paths: string[]) => paths.map((path) => `electron/engine/${path}`);
 const shared = (...paths: string[]) => paths.map((path) => `shared/${path}`);
@@ -212,7 +213,7 @@ export const coveredBy = (name: string): readonly string[] | undefined =>
 /** Git pathspecs for these paths, excluding tests, fixtures and golden files. */
 export const buildPathspecs = (paths: readonly string[]): string[] => [
   ...paths.map((path) => `:(top${path.includes('*') ? ',glob' : ''})${path}`),
-  ...['*.test.ts', '*.test.tsx', '*.fixture.ts', '*/golden/*'].map((pattern) => `:(top,exclude)${pattern}`),
+  ...testFiles.map((pattern) => `:(top,exclude)${pattern}`),
 ];
 
 /** Why a scenario has to run again; undefined if it has passed, and no covered file of this checkout has changed since. */
